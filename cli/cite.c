@@ -14,7 +14,7 @@ static const struct option_spec options[] = {{0}};
 
 static bool is_used(const void *uses, const char *what)
 {
-	return scenario_uses(uses, what);
+	return scenario_uses(uses, what) || modules_copy(what);
 }
 
 /* Is `what`, such as "aggregator krum", about this name? */

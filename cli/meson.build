@@ -63,6 +63,7 @@ cli_sources = files(
   'new.c',
   'new_data.c',
   'new_script.c',
+  'module_notes.c',
   'modules.c',
   'needed_modules.c',
   'data_files.c',

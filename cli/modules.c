@@ -7,6 +7,7 @@
 #include "base/own_keys.h"
 #include "base/param_kind.h"
 #include "base/system.h"
+#include "module_notes.h"
 #include "sim/registry.h"
 #include "synod/module.h"
 #include "version.h"
@@ -17,7 +18,7 @@
 #include <string.h>
 
 static const char *paths[MODULES_MAX];
-static const char *references[MODULES_MAX];
+static const struct synod_module *loaded[MODULES_MAX];
 static size_t n_paths;
 static char text[MODULES_MAX * (PLUGIN_NAME_MAX + 36)];
 static char build[sizeof(text) + 200];
@@ -36,10 +37,20 @@ size_t modules_paths(const char *out[MODULES_MAX])
 void modules_print_references(void)
 {
 	for (size_t i = 0; i < n_paths; i++) {
-		if (references[i] != NULL) {
-			printf("\n%s\n", references[i]);
+		if (loaded[i]->references != NULL) {
+			printf("\n%s\n", loaded[i]->references);
 		}
 	}
+}
+
+bool modules_copy(const char *what)
+{
+	for (size_t i = 0; i < n_paths; i++) {
+		if (loaded[i]->copy_of != NULL && strcmp(loaded[i]->copy_of, what) == 0) {
+			return true;
+		}
+	}
+	return false;
 }
 
 const char *modules_build(void)
@@ -113,18 +124,21 @@ static const struct plugin *with_own_names(const struct plugin *plugin, size_t s
 	return copy;
 }
 
-/* The plugins that modules have added, each as its sort and its name: "aggregator midpoint". */
-static char added[MODULES_MAX * 4 * SYNOD_MODULE_MAX][2 * PLUGIN_NAME_MAX];
+/* The plugins that modules have added. */
+static struct {
+	char what[2 * PLUGIN_NAME_MAX]; /* its sort and its name: "aggregator midpoint" */
+	size_t module_i;
+} added[MODULES_MAX * 5 * SYNOD_MODULE_MAX];
 static size_t n_added;
 
-bool modules_have(const char *what)
+const struct synod_module *module_with(const char *what)
 {
 	for (size_t i = 0; i < n_added; i++) {
-		if (strcmp(added[i], what) == 0) {
-			return true;
+		if (strcmp(added[i].what, what) == 0) {
+			return loaded[added[i].module_i];
 		}
 	}
-	return false;
+	return NULL;
 }
 
 /* Removes the plugin of this name. False: there is none. */
@@ -146,8 +160,9 @@ static bool add(
 {
 	if (is_plugin_name(plugin->name)) {
 		assert(n_added < sizeof(added) / sizeof(*added));
-		snprintf(added[n_added], sizeof(*added), "%s %s", registry->sort, plugin->name);
-		if (!modules_have(added[n_added]) && remove_named(registry, plugin->name)) {
+		snprintf(added[n_added].what, sizeof(added->what), "%s %s", registry->sort, plugin->name);
+		added[n_added].module_i = n_paths;
+		if (module_with(added[n_added].what) == NULL && remove_named(registry, plugin->name)) {
 			fprintf(stderr, "synod: note: the %s `%s` of %s takes the place of the built-in one\n", registry->sort,
 				plugin->name, path);
 		}
@@ -172,9 +187,12 @@ static bool add_all(const char *path, const struct synod_module *module, char wh
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->workloads[i] != NULL; i++, n++) {
 		good = add(&workload_registry, &module->workloads[i]->plugin, sizeof(struct app), path, why);
 	}
+	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->scorers[i] != NULL; i++, n++) {
+		good = add(&scorer_registry, &module->scorers[i]->plugin, sizeof(struct scorer), path, why);
+	}
 	if (good && n == 0) {
-		snprintf(why, MODULE_WHY, "%s adds nothing: its SYNOD_MODULE lists no protocol, attack, aggregator or workload",
-			path);
+		snprintf(why, MODULE_WHY,
+			"%s adds nothing: its SYNOD_MODULE lists no protocol, attack, aggregator, scorer or workload", path);
 	}
 	return good && n > 0;
 }
@@ -210,14 +228,15 @@ bool module_load(const char *path, char why[MODULE_WHY])
 		return false;
 	}
 	const struct synod_module *module = open_module(path, whole, why);
+	loaded[n_paths] = module;
 	if (module == NULL || !fits(path, module, why) || !is_named(path, module, why) || !add_all(path, module, why)) {
 		free(whole);
 		return false;
 	}
 	size_t length = strlen(text);
 	snprintf(text + length, sizeof(text) - length, "%s%s %s", n_paths == 0 ? "" : ", ", module->name, digest);
-	references[n_paths] = module->references;
 	paths[n_paths++] = whole;
+	module_notes_watch(module, path);
 	abort_guards_enable();
 	return true;
 }

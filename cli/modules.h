@@ -17,8 +17,10 @@ bool module_load(const char *path, char why[MODULE_WHY]);
  * "majority 0123..., counter 4567..."; NULL: none. */
 const char *modules_text(void);
 
-/* Does a loaded module have this plugin, such as "aggregator midpoint"? */
-bool modules_have(const char *what);
+/* The loaded module that has this plugin, such as "aggregator midpoint"; NULL: none. */
+const struct synod_module *module_with(const char *what);
+/* Is a loaded module a variant of this built-in plugin? */
+bool modules_copy(const char *what);
 
 /* Prints the references that the modules bring, each after an empty line. */
 void modules_print_references(void);

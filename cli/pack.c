@@ -7,7 +7,7 @@
 static const struct option_spec options[] = {
 	{"--output", "-o", "ARCHIVE.zip", "the archive (default: FILE.zip beside FILE.h5)"},
 	{"--source", NULL, "PATH",
-		"the C file of a module, or the folder with its C files (default: NAME.c; repeatable, in the order of the modules)"},
+		"the C file of a module, or the folder with its C files (default: NAME.c, or else the folder NAME; repeatable, in the order of the modules)"},
 	{"--figures", NULL, "FOLDER",
 		"the folder with the figures that `synod plot` has drawn from this result (repeatable)"},
 	{"--add", NULL, "FILE", "another file that an external program needs (repeatable)"},

@@ -43,7 +43,7 @@ bool reference_any(const char *const *entry, bool (*about)(const void *context, 
 	field(entry, "synod", all, sizeof(all));
 	for (char *what = strtok_r(all, ",", &rest); what != NULL && !found; what = strtok_r(NULL, ",", &rest)) {
 		const char *plugin = what + strspn(what, " ");
-		found = !modules_have(plugin) && about(context, plugin);
+		found = (module_with(plugin) == NULL || modules_copy(plugin)) && about(context, plugin);
 	}
 	return found;
 }

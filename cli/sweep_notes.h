@@ -15,7 +15,7 @@ struct sweep_runs {
 /* All notes, beginning with those on the scenario in `header`. They depend on no option. The caller finishes the list. */
 struct note_list sweep_notes(const struct sweep_runs *runs, const struct results_header *header);
 bool store_notes(struct journal *journal, const struct note_list *notes, struct results_error *error);
-/* Prints the note on points that have not satisfied their stopping rule. */
+/* Prints the notes that the summary lacks: on points that have not satisfied their stopping rule, and on modules' plugins. */
 void print_unmet_note(const struct sweep_runs *runs, FILE *out);
 /* Prints the notes for a terminal, and empties the list. */
 void print_wrapped_notes(struct note_list *notes, FILE *out);
@@ -30,7 +30,7 @@ bool print_summary_of_result(
 bool notes_of_result(const char *path, struct note_list *notes);
 
 struct compare_request;
-/* Prints the notes on settings that decide a comparison in the request's first file. */
+/* Prints the notes on settings that decide a comparison in the request's first file, and on its modules. */
 void print_comparison_notes(const struct compare_request *request, FILE *out);
 
 #endif

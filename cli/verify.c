@@ -5,6 +5,8 @@
 #include "file_versions.h"
 #include "crash_restart.h"
 #include "invoke_run_command.h"
+#include "module_notes.h"
+#include "modules.h"
 #include "needed_modules.h"
 #include "verify_changes.h"
 #include "verify_part.h"
@@ -208,29 +210,49 @@ static bool has_started_programs(struct results_file *repeated)
 	return has_asked || programs_causes_of_difference() != NULL;
 }
 
-/* A program that is not deterministic explains any difference, so the first differing run is repeated once more. */
+/* A program or module that is not deterministic explains any difference, so the first differing run is repeated once more.
+ * A module that keeps state between runs gives the same wrong numbers in each new process, so all runs are then repeated
+ * in this one. */
 static enum determinism test_determinism(const struct verification *job, const struct diff *first)
 {
 	struct results_file *repeated = first->sides[1].file;
-	if (first->n_differing == 0 || job->has_crashed || !has_started_programs(repeated)) {
+	const bool differs = first->n_differing > 0, repeats_all = modules_keep_state();
+	const bool runs_other_code = modules_text() != NULL || has_started_programs(repeated);
+	if (job->has_crashed || !(repeats_all || (differs && runs_other_code))) {
 		return DETERMINISM_UNTESTED;
 	}
-	assert(first->n_tables > 0);
-	int64_t run = first->tables[0].runs[1];
+	assert(!differs || first->n_tables > 0);
+	int64_t run = differs ? first->tables[0].runs[1] : 0;
 	int status;
 	programs_end_idle(); /* a process may draw its random numbers only once */
-	struct results_file *second = repeat(job, (struct chosen_runs){&run, 1}, true, &status);
+	struct results_file *second = repeat(job, repeats_all ? job->chosen : (struct chosen_runs){&run, 1}, true, &status);
 	struct diff_rules rules = job->rules;
 	rules.only_common = true;
 	struct results_error error = {0};
 	struct diff diff = {0};
 	enum determinism found = DETERMINISM_UNTESTED;
-	if (second != NULL && diff_init(&diff, repeated, second, rules, &error) && diff.n_pairs == 1) {
+	if (second != NULL && diff_init(&diff, repeated, second, rules, &error) && diff.n_pairs > 0) {
 		found = diff.n_differing == 0 ? DETERMINISM_HOLDS : DETERMINISM_FAILS;
 	}
 	diff_finish(&diff);
 	results_close(second);
 	return found;
+}
+
+static void tell_determinism(const struct changes *changes)
+{
+	fputs("Two repetitions of ", stdout);
+	if (modules_keep_state() || changes->diff.n_differing == 0) {
+		fputs("the runs", stdout);
+	} else {
+		printf("run %" PRId64, changes->diff.tables[0].runs[1]);
+	}
+	if (changes->determinism == DETERMINISM_HOLDS) {
+		puts(" agree with each other.");
+	} else {
+		printf(" differ from each other: a %s is not deterministic.\n",
+			modules_text() == NULL ? "program" : "module or program");
+	}
 }
 
 static void tell_difference(const struct verification *job, const struct changes *changes)
@@ -239,9 +261,7 @@ static void tell_difference(const struct verification *job, const struct changes
 	char needed[1024];
 	changes_print(changes, true);
 	if (changes->determinism != DETERMINISM_UNTESTED) {
-		printf("Two repetitions of run %" PRId64 " %s\n", diff->tables[0].runs[1],
-			changes->determinism == DETERMINISM_HOLDS ? "agree with each other."
-													  : "differ from each other: a program is not deterministic.");
+		tell_determinism(changes);
 	}
 	if (lacks_versions(job->needs, diff, needed)) {
 		printf("%s: not verified, since its code needs %s", job->path, needed);
@@ -296,7 +316,11 @@ static int report(const struct verification *job, const struct changes *changes)
 		changes_json_begin(&output);
 	}
 	int status = EXIT_NO;
-	if (diff_passes(&changes->diff) && changes->diff.n_pairs >= job->chosen.n) {
+	const bool is_equal = diff_passes(&changes->diff) && changes->diff.n_pairs >= job->chosen.n;
+	if (is_equal && changes->determinism == DETERMINISM_FAILS) {
+		tell_determinism(changes);
+		printf("%s: not reproduced, since its numbers depend on the runs before them\n", job->path);
+	} else if (is_equal) {
 		tell_reproduced(job, changes);
 		status = print_claims_of_result(
 			job->results, &(struct claims_request){.required = job->values[OPTION_REQUIRE_CLAIMS].n > 0});

@@ -35,10 +35,16 @@ static const char *aggregator_lacks(const struct plugin *plugin)
 	return ((const struct aggregator *)(const void *)plugin)->aggregate_rows == NULL ? "aggregate_rows" : NULL;
 }
 
+static const char *scorer_lacks(const struct plugin *plugin)
+{
+	return ((const struct scorer *)(const void *)plugin)->score == NULL ? "score" : NULL;
+}
+
 REGISTRY(workload_registry, .sort = "workload", .plural = "workloads", .settings_min = sizeof(struct workload_common),
 	.lacks = application_lacks);
 REGISTRY(predictor_registry, .sort = "predictor", .plural = "predictors");
-REGISTRY(scorer_registry, .sort = "scorer", .plural = "scorers");
+REGISTRY(scorer_registry, .sort = "scorer", .plural = "scorers", .settings_min = sizeof(struct scorer_common),
+	.lacks = scorer_lacks);
 REGISTRY(aggregator_registry, .sort = "aggregator", .plural = "aggregators",
 	.settings_min = sizeof(struct aggregator_common), .lacks = aggregator_lacks);
 REGISTRY(monitor_registry, .sort = "monitor", .plural = "monitors");

@@ -1,6 +1,7 @@
 /* Collects the files that a result needs, and writes them into an archive. */
 #include "archive/archive.h"
 
+#include "archive/module_source.h"
 #include "figure_origin.h"
 #include "find_files.h"
 #include "pack_readme.h"
@@ -8,6 +9,7 @@
 
 #include "base/file_digest.h"
 #include "base/memory.h"
+#include "base/note_list.h"
 #include "base/text.h"
 #include "results/output.h"
 #include "scenarios/scenario.h"
@@ -213,6 +215,20 @@ static bool add_source(struct contents *contents, const char *module, const char
 	return good;
 }
 
+/* May the module in the result have been compiled from another source? `digest` is that of its file. */
+static bool may_be_stale(const struct contents *contents, const struct results_header *header, const char *module,
+	const char *digest, const char *source)
+{
+	char compiled[PLUGIN_NAME_MAX + 10], now[33];
+	snprintf(compiled, sizeof(compiled), "%s.so", module);
+	const bool is_kept = file_digest(compiled, now) && strcmp(now, digest) == 0;
+	if (is_kept) {
+		return module_source_is_newer(source, compiled);
+	}
+	const bool ran_stale = header->notes != NULL && strstr(header->notes, NOTE("module-stale", module).text) != NULL;
+	return ran_stale || module_source_is_newer(source, contents->result);
+}
+
 /* Adds the sources of the modules, which the result lists as "NAME DIGEST, ...". */
 static bool add_modules(
 	struct contents *contents, const struct results_header *header, const struct archive_paths *sources)
@@ -220,17 +236,28 @@ static bool add_modules(
 	char *modules = arena_strdup(&contents->arena, header->modules == NULL ? "" : header->modules), *rest = NULL;
 	bool good = true;
 	for (char *name = strtok_r(modules, ",", &rest); name != NULL; name = strtok_r(NULL, ",", &rest)) {
-		char source[PATH_MAX];
+		char usual[PATH_MAX];
 		size_t i = contents->n_modules;
 		name += strspn(name, " ");
-		name[strcspn(name, " ")] = '\0';
+		char *digest = name + strcspn(name, " ");
+		if (*digest != '\0') {
+			*digest++ = '\0';
+		}
 		if (!is_plugin_name(name) || i == MODULES_MAX) {
 			contents->program->complain("%s has an invalid list of modules", contents->result);
 			return false;
 		}
-		snprintf(source, sizeof(source), "%s.c", name);
+		module_source_find(name, usual);
+		const char *source = i < sources->n ? sources->values[i] : usual;
 		contents->modules[contents->n_modules++] = name;
-		good = add_source(contents, name, i < sources->n ? sources->values[i] : source) && good;
+		if (!add_source(contents, name, source)) {
+			good = false;
+		} else if (may_be_stale(contents, header, name, digest, source)) {
+			fprintf(stderr,
+				"synod: warning: %s has changed since the module of %s was compiled, so the archive may not reproduce "
+				"the result: compile and run it again, or check the archive with `synod verify`\n",
+				source, contents->result);
+		}
 	}
 	if (good && sources->n > contents->n_modules) {
 		contents->program->complain("--source is given %zu times, but %s was made with %zu modules", sources->n,

@@ -317,7 +317,7 @@ TEST(headers_lack_nothing)
 TEST(a_module_builds_from_a_checkout)
 {
 	expect("export PKG_CONFIG_PATH=$BUILD/meson-uninstalled; flags=$(pkg-config --cflags synod); "
-		   "cat $(find $DESTDIR -name '*.h') | grep '^#include \"' | cc -E $flags -x c - >all.i && "
+		   "cat $(find $PREFIX/include -name '*.h') | grep '^#include \"' | cc -E $flags -x c - >all.i && "
 		   "echo 'SYNOD_MODULE(.name = \"mine\", .attacks = {&attack_fang});' | cat example/fang.c - >mine.c && " CC
 		   "mine.c -o mine.so && $INSTALLED list my-fang --module mine.so",
 		0, "my-fang: sends");
@@ -332,6 +332,118 @@ TEST(the_template_of_an_attack_builds_and_runs)
 		0, "3\nhigh.so");
 	expect("$INSTALLED new high.c --kind protocol", 2, "docs/extending has a complete protocol");
 	expect("$INSTALLED new high.lua --kind attack && grep -c 'function lie' high.lua", 0, "edit this script");
+}
+
+/* An attack that does BODY, and then sends 1000 as the first number. */
+static void write_crafting(void)
+{
+	write_file("slip.c",
+		"#include \"synod/attack.h\"\n#include <stdlib.h>\n"
+		"struct slip { struct attack_common common; };\n"
+		"static void craft(const void *s, const struct craft_view *view, double *out) { BODY; *out = 1000; }\n"
+		"static const struct param params[] = {ATTACK_COMMON_PARAMS(struct slip), PARAM_END};\n"
+		"static const struct attack slip = {.craft = craft, .knows = \"all\", .plugin = {PLUGIN(\"slip\", params, struct slip),\n"
+		".summary = \"slips\", .facts = \"treats each number alone\", .finish = attack_finish}};\n"
+		"SYNOD_MODULE(.name = \"slip\", .attacks = {&slip});\n");
+	write_file("slip.yaml",
+		"validators: 4\nprotocol: none\nworkload: {kind: vector, quorum: n}\naggregator: mean\nscorer: none\n"
+		"stop: {items: 10}\nreplications: 2\nattacks: [{kind: slip, count: 1}]\n");
+}
+
+#define SLIP(body) CC "-DBODY='" body "' slip.c -o slip.so && "
+#define RUN_SLIP "$INSTALLED run slip.yaml -q -j 1 --module slip.so --force -o slip.h5"
+#define VERIFY_SLIP "$INSTALLED verify slip.h5 -j 1 --module slip.so"
+
+TEST(state_between_runs_gets_a_warning)
+{
+	write_crafting();
+	expect(SLIP("static int n; if (++n <= 10) return") RUN_SLIP, 0,
+		"warning: the module `slip` has changed a global or static variable");
+	expect("$INSTALLED show slip.h5 --summary --module slip.so", 0, "note: the module `slip` has changed a global");
+	expect(VERIFY_SLIP, 1, "slip.h5: not reproduced, since its numbers depend on the runs before them");
+	expect(SLIP("if (rand() % 2) return") RUN_SLIP, 0, "warning: the module `slip` calls `rand`");
+	expect(VERIFY_SLIP, 1, "a module or program is not deterministic");
+	/* A table that is filled on first use. */
+	expect(SLIP("static volatile int table; table = 1") RUN_SLIP " && " VERIFY_SLIP, 0, "slip.h5: reproduced");
+	expect(SLIP("if (random_unit(view->stream) < .5) return") "! " RUN_SLIP " 2>&1 | grep 'the module'", 0, NULL);
+	expect("! $INSTALLED run small.yaml -q --module all2.so 2>&1 | grep 'the module'", 0, NULL);
+}
+
+TEST(a_forgotten_build_gets_a_warning)
+{
+	write_crafting();
+	expect(SLIP("") RUN_SLIP " && ! $INSTALLED pack slip.h5 2>&1 | grep warning", 0, NULL);
+	expect("touch -d yesterday slip.so && " RUN_SLIP, 0,
+		"warning: the source of the module `slip` is newer than its compiled file");
+	/* Without libarchive, `pack` fails after its warning. */
+	expect("$INSTALLED pack slip.h5 2>&1 | grep 'warning: slip.c has changed since'", 0, NULL);
+	expect(SLIP("return") "$INSTALLED pack slip.h5 2>&1 | grep 'warning: slip.c'", 0, NULL);
+}
+
+/* The attacker returns at once, so the runs equal those of the attack `honest`. */
+TEST(an_early_return_sends_the_honest_value)
+{
+	write_crafting();
+	write_file("gaps.csv", "a,b,c,d\n1.5,2.5,3.5,7.5\n2.5,,4.5,5.5\n4.5,2.5,3.5,9.5\n3.5,1.5,,8.5\n");
+	static const char *const workloads[] = {"{kind: vector, quorum: n}", "{kind: fltrain, rounds: 3}",
+		"{kind: readings, data: gaps.csv, vector: 2, quorum: n}"};
+	expect(
+		SLIP("if (view->n > 0) return") "printf '1,10\\n3,20\\n' | $INSTALLED eval slip - --faulty 2 --module slip.so",
+		0, "2,15\n");
+	for (size_t i = 0; i < sizeof(workloads) / sizeof(*workloads); i++) {
+		setenv("WORKLOAD", workloads[i], 1);
+		expect("$INSTALLED run slip.yaml -q --module slip.so --set \"workload=$WORKLOAD\" --set replications=1 --force "
+			   "--set protocol=raft --set 'sweep={attacks.0.kind: [honest, slip]}' -o early.h5 && "
+			   "test $($INSTALLED show early.h5 --csv | " ONLY_DIGESTS " | uniq | wc -l) = 2",
+			0, NULL);
+	}
+}
+
+#define WITH_KPI(sort, name) \
+	CC "-DSORT=" sort " -DNAME='\"" name "\"' clash.c -o clash.so && $INSTALLED run clash.yaml -q --module clash.so "
+
+TEST(a_kpi_whose_name_is_taken_is_named)
+{
+	write_file("clash.c",
+		"#include \"synod/workload.h\"\n#define OF(sort, name) KPI(sort, name, \"own\", answer)\n"
+		"struct own { struct workload_common common; };\n"
+		"static const struct param params[] = {CLIENT_PARAMS(NULL, \"idle\"), PARAM_END};\n"
+		"static double answer(const struct measured *run) { return 7; }\n"
+		"static const struct kpi kpis[] = {{OF(SORT, NAME), .help = \"own\"}, {0}};\n"
+		"static void arrives(struct outside *outside, void *state, uint32_t item)\n"
+		"{ outside_submit(outside, item, &(struct command){.sender = outside_client(outside, item)}); }\n"
+		"static const struct app own = {.plugin = {PLUGIN(\"own\", params, struct own), .summary = \"own\"},\n"
+		".commands = (const struct command_kind[]){{\"ask\"}, {0}}, .kpis = (const struct kpi_table[]){{.kpis = kpis}, {0}},\n"
+		".has_clients = true, .arrives = arrives};\n"
+		"SYNOD_MODULE(.name = \"clash\", .workloads = {&own});\n");
+	write_file("clash.yaml", "{validators: 4, protocol: pbft, workload: own, stop: {items: 2}}\n");
+	expect(WITH_KPI("COUNT", "elections"), 0, "the results lack the KPI `elections` of `own`");
+	expect(WITH_KPI("TIME", "elections"), 0, "the results lack the KPI `elections` of `own`");
+	expect(WITH_KPI("VALUE", "fast_commits"), 0, "the results lack the KPI `fast_commits` of `own`");
+	expect(WITH_KPI("VALUE", "membership_given_up") "--kpi membership_given_up --json | grep '\"mean\": 0'", 0,
+		"the results lack the KPI `membership_given_up`");
+	expect(WITH_KPI("VALUE", "luck") "--kpi luck --json 2>&1 | grep 'lack\\|\"mean\": 7' | grep -c .", 0, "1\n");
+}
+
+/* The scorer rejects the fourth source, so the mean is 1.5, and the truth is 1.25. */
+TEST(a_scorer_is_a_module)
+{
+	write_file("first.c",
+		"#include \"synod/module.h\"\n"
+		"static void score(const void *s, const struct scoring *given, double *scores, double *scratch)\n"
+		"{ for (uint32_t i = 0; i < given->n; i++) { scores[i] = given->predictions[i] < 2; } }\n"
+		"static const struct param params[] = {{PARAM(REAL, \"threshold\", struct scorer_common, threshold), .max = 1,\n"
+		".fallback = \"0.5\", .help = \"least score\"}, PARAM_END};\n"
+		"static const struct scorer low = {.score = SCORE, .plugin = {PLUGIN(\"low\", params, struct scorer_common),\n"
+		".summary = \"accepts predictions below 2\"}};\n"
+		"SYNOD_MODULE(.name = \"low\", .scorers = {&low});\n");
+	write_file("low.csv", "truth,a,b,c,d\n1.25,1.5,1.5,1.5,90.5\n1.25,1.5,1.5,1.5,70.5\n");
+	write_file("low.yaml",
+		"protocol: pbft\nworkload: {kind: readings, data: low.csv, quorum: n}\naggregator: mean\nscorer: low\n");
+	expect(CC "-DSCORE=score first.c -o low.so && $INSTALLED run low.yaml -q --module low.so --kpi mae --json", 0,
+		"\"mean\": 0.25");
+	expect(
+		CC "-DSCORE=NULL first.c -o low.so && $INSTALLED list --module low.so", 2, "the scorer 'low' has no `score`");
 }
 
 /* Calls that modules for version 0.1 make and today's protocols do not. */
@@ -379,9 +491,9 @@ TEST(an_archive_has_their_source)
 	if (without) {
 		skip_without("libarchive");
 	}
-	expect("$INSTALLED run small.yaml -q --module all.so -o p.h5 && $INSTALLED pack p.h5", 2,
-		"p.h5 was made with the module `example`, whose source example.c does not exist");
-	expect("$INSTALLED pack p.h5 --source example && mkdir reviewer && cp p.zip reviewer", 0, "p.zip");
+	expect("$INSTALLED run small.yaml -q --module all.so -o p.h5 && mkdir empty && cd empty && $INSTALLED pack ../p.h5",
+		2, "p.h5 was made with the module `example`, whose source example.c does not exist");
+	expect("$INSTALLED pack p.h5 && mkdir reviewer && cp p.zip reviewer", 0, "p.zip");
 	expect("cd reviewer && $INSTALLED verify p.zip", 2, "\n  p/modules/example/example.c\n");
 	expect("cd reviewer && $INSTALLED verify p.zip --allow-external", 0, "p.h5: reproduced");
 	/* A program that is not installed takes the headers of its source tree. */

@@ -1,0 +1,161 @@
+#include "module_notes.h"
+
+#include "archive/module_source.h"
+#include "base/system.h"
+#include "lab/hidden_kpis.h"
+#include "modules.h"
+#include "results/results.h"
+#include "scenarios/scenario.h"
+#include "synod/module.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define CODE_PREFIX "module-"
+
+/* Generators of the C library whose state is shared by all runs, or comes from the system. */
+static const char *const generators[] = {"rand", "random", "drand48", "lrand48", "mrand48", "arc4random",
+	"arc4random_uniform", "getrandom", "getentropy", NULL};
+
+static struct watched {
+	const struct synod_module *module;
+	uint64_t variables; /* their digest after loading */
+	bool calls_generator;
+} watched[MODULES_MAX];
+static size_t n_watched;
+static struct note_list kept; /* from loading, and from results */
+
+static bool has_changed(const struct watched *one)
+{
+	return system_library_variables(one->module) != one->variables;
+}
+
+static struct note_record note_on_variables(const struct watched *one)
+{
+	return NOTE("module-variable", one->module->name);
+}
+
+static void warn(const struct note_record *note)
+{
+	fprintf(stderr, "synod: warning: %s\n", note->text);
+}
+
+static void warn_of_variables(void)
+{
+	for (size_t i = 0; i < n_watched; i++) {
+		if (has_changed(&watched[i])) {
+			const struct note_record note = note_on_variables(&watched[i]);
+			warn(&note);
+		}
+	}
+}
+
+static void warn_and_keep(struct note_record note)
+{
+	warn(&note);
+	note_list_put(&kept, note);
+}
+
+/* The source lies beside the module's file, and has the name of this file or of the module. */
+static bool find_source(const char *name, const char *path, char source[PATH_MAX])
+{
+	const char *slash = strrchr(path, '/'), *file = slash == NULL ? path : slash + 1;
+	char like_file[PATH_MAX], like_module[PATH_MAX];
+	snprintf(like_file, PATH_MAX, "%.*s", (int)(file - path) + (int)strcspn(file, "."), path);
+	snprintf(like_module, PATH_MAX, "%.*s%s", (int)(file - path), path, name);
+	return module_source_find(like_file, source) || module_source_find(like_module, source);
+}
+
+void module_notes_watch(const struct synod_module *module, const char *path)
+{
+	assert(n_watched < MODULES_MAX);
+	if (n_watched == 0) {
+		atexit(warn_of_variables);
+	}
+	struct watched *one = &watched[n_watched++];
+	*one = (struct watched){module, system_library_variables(module)};
+	for (const char *const *function = generators; *function != NULL && !one->calls_generator; function++) {
+		if (system_library_imports(path, *function)) {
+			one->calls_generator = true;
+			warn_and_keep(NOTE("module-generator", module->name, *function));
+		}
+	}
+	char source[PATH_MAX];
+	if (find_source(module->name, path, source) && module_source_is_newer(source, path)) {
+		warn_and_keep(NOTE("module-stale", module->name));
+	}
+}
+
+bool modules_keep_state(void)
+{
+	for (size_t i = 0; i < n_watched; i++) {
+		if (watched[i].calls_generator || has_changed(&watched[i])) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void copy_notes(const struct note_list *from, struct note_list *to)
+{
+	for (size_t i = 0; i < from->n; i++) {
+		if (strncmp(from->all[i].record, CODE_PREFIX, strlen(CODE_PREFIX)) == 0) {
+			note_list_add(to, from->all[i].record, from->all[i].text);
+		}
+	}
+}
+
+void module_notes_keep(const struct results_header *header)
+{
+	struct note_list stored = {0};
+	note_list_read_lines(&stored, header->notes == NULL ? "" : header->notes, header->note_records);
+	copy_notes(&stored, &kept);
+	note_list_finish(&stored);
+}
+
+void module_notes_add(struct note_list *notes)
+{
+	copy_notes(&kept, notes);
+	for (size_t i = 0; i < n_watched; i++) {
+		if (has_changed(&watched[i])) {
+			note_list_put(notes, note_on_variables(&watched[i]));
+		}
+	}
+}
+
+/* The rules and defaults of earlier releases are tied to the built-in protocols. */
+static void check_defaults(const struct scenario *point, struct note_list *notes)
+{
+	const char *name = point->protocol.plugin->name;
+	const struct synod_module *module = module_with(PHRASE("protocol %s", name));
+	if (module != NULL && module->copy_of != NULL && point->rules_of_1_1) {
+		note_list_put(notes, NOTE("module-defaults", module->copy_of, name));
+	}
+}
+
+static void check_kpis(const struct kpi_list *list, const struct scenario *point, const struct registry *registry,
+	const struct plugin *plugin, struct note_list *notes)
+{
+	if (module_with(PHRASE("%s %s", registry->sort, plugin->name)) == NULL) {
+		return;
+	}
+	const char *hidden;
+	for (size_t i = 0; (hidden = kpi_hidden(list, point, registry, i)) != NULL; i++) {
+		note_list_put(notes, NOTE_ON(hidden, "module-kpi", hidden, plugin->name));
+	}
+}
+
+void module_notes_add_for(const struct scenario_file *file, struct note_list *notes)
+{
+	if (n_watched == 0) {
+		return;
+	}
+	struct kpi_list list;
+	kpi_list_init(&list, file);
+	for (size_t i = 0; i < scenario_n_points(file); i++) {
+		const struct scenario *point = scenario_point(file, i);
+		check_defaults(point, notes);
+		check_kpis(&list, point, &protocol_registry, point->protocol.plugin, notes);
+		check_kpis(&list, point, &workload_registry, point->workload.plugin, notes);
+	}
+}
