@@ -106,6 +106,9 @@ inc_archive = include_directories('results/archive/include')
 inc_analysis = include_directories('analysis/include')
 inc_summary = include_directories('analysis/summary/include', 'analysis/advice/include')
 
+# The private headers in protocols/ that `synod new --like` adds to a copy of PBFT or Raft.
+shared_headers = ['backoff.h', 'forge.h', 'numbered_ring.h', 'part_size.h', 'solo.h', 'window_reserve.h', 'write_delay.h']
+
 subdir('base')
 subdir('tables')
 subdir('sim')
@@ -198,6 +201,14 @@ if mpi.found()
 endif
 alias_target('program', synod, mpi_module) # what is installed, without the tests
 install_subdir('scenarios', install_dir: data_folder / 'synod', exclude_directories: ['reader'])
+# The originals of cli/new_copy.c.
+foreach family : ['pbft', 'raft']
+  install_subdir('protocols' / family, install_dir: data_folder / 'synod/protocols', exclude_files: ['meson.build'])
+endforeach
+foreach header : shared_headers
+  install_data('protocols' / header, install_dir: data_folder / 'synod/protocols')
+endforeach
+install_data('attacks/gradient.c', 'attacks/random_anywhere.c', 'attacks/targeted.c', install_dir: data_folder / 'synod/attacks')
 meson.add_install_script('cli/manual.sh', get_option('mandir'))
 install_data('cli/completion.bash', rename: 'synod', install_dir: data_folder / 'bash-completion/completions')
 install_data('cli/completion.zsh', rename: '_synod', install_dir: data_folder / 'zsh/site-functions')

@@ -79,7 +79,8 @@ static bool is_same_file(const char *a, const char *b)
 /* Finds the scenario file: the path itself, a shipped scenario with this name, or the path with `.yaml`. */
 static char *scenario_path(const char *path)
 {
-	if (access(path, F_OK) == 0) {
+	struct stat status;
+	if (stat(path, &status) == 0 && !S_ISDIR(status.st_mode)) { /* a copy's folder has the name of its scenario */
 		return memory_copy_text(path);
 	}
 	char *shipped = path[0] != '/' && path[0] != '.' ? shipped_path(path) : NULL;

@@ -25,7 +25,8 @@ foreach line : fs.read(meson.project_source_root() / 'CITATION.cff').split('\n')
 endforeach
 
 source_root_h = configure_file(output: 'source_root.h',
-  configuration: {'SYNOD_SOURCE_ROOT': '"' + meson.project_source_root() + '"', 'SYNOD_ADDRESS': '"' + address + '"'})
+  configuration: {'SYNOD_SOURCE_ROOT': '"' + meson.project_source_root() + '"', 'SYNOD_ADDRESS': '"' + address + '"',
+    'SYNOD_SHARED_HEADERS': '"' + '", "'.join(shared_headers) + '"'})
 
 # The list of all plugins: for the program, and for tests that need them all.
 libbuiltin = static_library('builtin', 'builtin_plugins.c',
@@ -61,6 +62,7 @@ cli_sources = files(
   'main.c',
   'merge.c',
   'new.c',
+  'new_copy.c',
   'new_data.c',
   'new_script.c',
   'module_notes.c',

@@ -6,6 +6,7 @@
 #include "base/text_split.h"
 #include "command.h"
 #include "list_schema.h"
+#include "new_copy.h"
 #include "new_data.h"
 #include "new_script.h"
 #include "shipped_scenarios.h"
@@ -23,7 +24,8 @@
 
 static const struct option_spec options[] = {
 	{"--like", NULL, "SCENARIO",
-		"begin with this scenario; one that comes with synod is made small enough to run in a few seconds"},
+		"begin with this scenario; one that comes with synod is made small enough to run in a few seconds. With --kind: "
+		"copy the C source of the protocol pbft or raft, or of the attack random, targeted or gradient"},
 	{"--kind", NULL, "KIND", "write a script in Lua, or an attack in C, instead of a scenario: " NEW_SCRIPT_KINDS},
 	{"--force", NULL, NULL, "replace an existing file"},
 	NEW_DATA_OPTIONS,
@@ -195,14 +197,20 @@ static bool options_fit(const struct option_values *values)
 	return true;
 }
 
+static int write_plugin(const struct option_values *values, const char *name)
+{
+	const char *kind = option_last(&values[OPTION_KIND]), *like = option_last(&values[OPTION_LIKE]);
+	const bool force = values[OPTION_FORCE].n > 0;
+	return like == NULL ? new_script(kind, name, force) : new_copy(kind, like, name, force);
+}
+
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
 	if (!options_fit(values)) {
 		return EXIT_USAGE;
 	}
 	if (values[OPTION_KIND].n > 0) {
-		return new_script(
-			option_last(&values[OPTION_KIND]), n_arguments == 0 ? NULL : arguments[0], values[OPTION_FORCE].n > 0);
+		return write_plugin(values, n_arguments == 0 ? NULL : arguments[0]);
 	}
 	if (n_arguments > 0 && has_ending(arguments[0], ".lua .c")) {
 		complain(has_ending(arguments[0], ".c") ? "%s is the name of a module: add --kind attack"
@@ -213,6 +221,10 @@ static int run(const struct option_values *values, const char *const *arguments,
 	const char *name = n_arguments == 0 ? NEW_SCENARIO : arguments[0], *like = option_last(&values[OPTION_LIKE]);
 	char *own = like == NULL ? NULL : own_text(like), *path;
 	char *text = own != NULL ? own : shipped_text(like == NULL ? "new/scenario" : like);
+	if (text == NULL && like != NULL && new_copy_kind(like) != NULL) {
+		complain("there is no scenario %s: add --kind %s for a copy of its source", like, new_copy_kind(like));
+		return EXIT_USAGE;
+	}
 	if (text == NULL) {
 		complain(like == NULL ? "the template is missing from the installation: install synod again"
 							  : "there is no scenario %s, neither here nor among those that come with synod",
@@ -271,7 +283,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 const struct command command_new = {
 	COMMAND("new", 0, 1),
 	.summary = "write a scenario with comments, for you to change",
-	.usage = "[NAME] [--like SCENARIO | --kind KIND] [--data FILE.csv [OPTION]...] [--force]",
+	.usage = "[NAME] [--like SCENARIO | --kind KIND [--like PLUGIN]] [--data FILE.csv [OPTION]...] [--force]",
 	.example = "  synod new study\n"
 			   "      write study.yaml, which compares three protocols\n"
 			   "  synod new liars --like questions/04-liars\n"
@@ -285,6 +297,8 @@ const struct command command_new = {
 			   "  synod new mine.lua --kind protocol\n"
 			   "      write a protocol in Lua\n"
 			   "  synod new mine.c --kind attack\n"
-			   "      write an attack in C\n",
+			   "      write an attack in C\n"
+			   "  synod new my-pbft --kind protocol --like pbft\n"
+			   "      copy PBFT, to compare your variant with the original\n",
 	.rare = "--truth-file|--time-format|--missing|--unit|--columns|--form",
 };

@@ -3,6 +3,8 @@
 
 #include "argument_errors.h"
 #include "base/memory.h"
+#include "base/system.h"
+#include "base/text.h"
 #include "command.h"
 #include "results/output.h"
 #include "shipped_scenarios.h"
@@ -33,6 +35,38 @@ static void print_command(const char *text, const char *begin, const char *path)
 	}
 }
 
+/* Finds the folder with this program's synod.pc, in an installation or in a build folder. False: there is none. */
+static bool find_package(char folder[PATH_MAX])
+{
+	static const char *const places[] = {"../share/pkgconfig/synod.pc", "meson-uninstalled/synod-uninstalled.pc"};
+	char program[PATH_MAX], path[PATH_MAX + 100];
+	system_program_folder(program);
+	for (size_t i = 0; i < sizeof(places) / sizeof(*places); i++) {
+		snprintf(path, sizeof(path), "%s/%s", program, places[i]);
+		if (realpath(path, folder) != NULL) {
+			*strrchr(folder, '/') = '\0';
+			return true;
+		}
+	}
+	return false;
+}
+
+void new_print_compiler(void)
+{
+	char folder[PATH_MAX] = "";
+	const char *chosen = getenv("PKG_CONFIG_PATH");
+	const bool names_folder = find_package(folder) &&
+		strcmp(folder, chosen == NULL ? "/usr/share/pkgconfig" : chosen) != 0;
+	/* pkg-config puts backslashes before the spaces of a path, and only `eval` understands them. */
+	printf("%scc -O2 -shared -fPIC $(", strchr(folder, ' ') != NULL ? "eval " : "");
+	if (names_folder) {
+		fputs("PKG_CONFIG_PATH=", stdout);
+		text_print_shell(stdout, folder);
+		putchar(' ');
+	}
+	fputs("pkg-config --cflags synod)", stdout);
+}
+
 /* NULL, with a message: there is no such template. The caller frees the text. */
 static char *read_template(const char *kind, bool is_c)
 {
@@ -41,8 +75,9 @@ static char *read_template(const char *kind, bool is_c)
 	snprintf(template, sizeof(template), is_c ? "new/%.40s.c.in" : "new/%.40s.lua", is_attack && !is_c ? "lie" : kind);
 	char *text = strchr(kind, '/') == NULL ? shipped_text(template) : NULL;
 	if (text == NULL && is_c) {
-		complain("only --kind attack has a template in C: the manual's folder docs/extending has a complete protocol, "
-				 "workload and aggregator, and a name such as mine.lua gives a script");
+		complain(
+			"only --kind attack has a template in C: --like copies pbft or raft, the manual's folder docs/extending "
+			"has a complete protocol, workload and aggregator, and a name such as mine.lua gives a script");
 	} else if (text == NULL) {
 		complain("--kind must be " NEW_SCRIPT_KINDS ", got %s", kind);
 	}
@@ -73,7 +108,8 @@ int new_script(const char *kind, const char *name, bool force)
 	if (status == EXIT_DONE) {
 		printf("%s: edit this %s, and run it with `", path, is_c ? "attack" : "script");
 		if (is_c) {
-			print_command(text, "cc -O2", path);
+			new_print_compiler();
+			print_command(text, " " STEM "c -o ", path);
 			fputs(" && ", stdout);
 		}
 		print_command(strstr(text, "     synod "), "synod ", path);

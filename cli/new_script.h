@@ -10,4 +10,7 @@
  * may be NULL. Returns an exit status. */
 int new_script(const char *kind, const char *name, bool force);
 
+/* Prints the compiler and its options for a module, with the place of synod's headers unless pkg-config knows it. */
+void new_print_compiler(void);
+
 #endif

@@ -334,6 +334,63 @@ TEST(the_template_of_an_attack_builds_and_runs)
 	expect("$INSTALLED new high.lua --kind attack && grep -c 'function lie' high.lua", 0, "edit this script");
 }
 
+#define PRINTED(command) "PATH=$PREFIX/bin:$PATH; run=$(synod " command " | cut -d'`' -f2) && "
+
+/* The marks show that the sources come from the installation, and not from the place of compilation. */
+TEST(copies_come_from_the_installation)
+{
+	expect("for f in $(find $PREFIX/share/synod/protocols $PREFIX/share/synod/attacks -type f); do "
+		   "echo '/* installed */' >>$f; done; unset PKG_CONFIG_PATH; "
+		   "for p in protocol:pbft protocol:raft attack:random attack:targeted attack:gradient; do "
+		   "run=$($INSTALLED new --kind ${p%:*} --like ${p#*:} | cut -d'`' -f2) && "
+		   "eval \"${run%% &&*} -fsyntax-only -Wall -Werror\" || exit 1; done",
+		0, NULL);
+	expect("! grep -L '/[*] installed' my-*/* | grep . && test $(ls my-*.yaml | wc -l) = 5", 0, NULL);
+}
+
+TEST(a_copy_replaces_nothing)
+{
+	expect("$INSTALLED new x --kind protocol --like hotstuff", 2, "pbft and raft with --kind protocol, and random,");
+	expect("$INSTALLED new x --kind attack --like raft", 2, "there is no attack `raft` to copy");
+	expect("$INSTALLED new x --like raft", 2, "add --kind protocol");
+	expect("$INSTALLED new hotstuff --kind protocol --like raft", 2, "there is already a protocol `hotstuff`");
+	expect("for n in X ../x x.c 7 null ''; do $INSTALLED new \"$n\" --kind attack --like random 2>&1 | "
+		   "grep -q 'cannot name a copy' || exit 1; done",
+		0, NULL);
+	expect("echo mine >x.yaml; $INSTALLED new x --kind attack --like random", 2, "x.yaml exists");
+	expect("test ! -e x && grep mine x.yaml && rm x.yaml && mkdir x && $INSTALLED new x --kind attack --like random", 2,
+		"x exists");
+	expect("$INSTALLED new x --kind attack --like random --force && ls x", 0, "random_anywhere.c");
+	expect("touch y.c && $INSTALLED new y --kind attack --like random", 2, "y.c may be the source of another module");
+}
+
+TEST(a_loaded_copy_does_not_change_adaptive)
+{
+	write_file("adaptive.yaml",
+		"validators: 7\nprotocol: none\nworkload: vector\naggregator: mean\nscorer: none\nstop: {items: 5}\n"
+		"attacks: [{kind: adaptive, count: 2}]\n");
+	expect(
+		PRINTED(
+			"new huge --kind attack --like targeted") "sed -i 's/\"1.5\"/\"1e6\"/' huge/targeted.c && "
+													  "eval \"$run -q --set replications=1\" && synod run adaptive.yaml -q --json >alone && "
+													  "synod run adaptive.yaml -q --json --module huge.so | cmp - alone",
+		0, NULL);
+}
+
+TEST(a_copy_is_told_of_older_defaults_and_cites_its_original)
+{
+	expect(PRINTED("new twin --kind protocol --like raft") "eval \"${run%% &&*} -O0\"", 0, NULL);
+	expect(
+		"$INSTALLED run twin -q --module twin.so --set replications=1 >said 2>&1 && ! grep 'warning\\|`defaults`' said",
+		0, NULL);
+	expect("$INSTALLED run twin.yaml -q --module twin.so --set replications=1 --set defaults=1.0 -o twin.h5", 0,
+		"`defaults` selects the rules of an earlier release for the built-in protocol raft");
+	expect("$INSTALLED cite twin.h5 --module twin.so | grep -c '{ongaro2014,'", 0, "1\n");
+	expect("$INSTALLED run textbook-pbft -q --module twin.so --set protocol=twin --set sweep=none -o alone.h5 && "
+		   "$INSTALLED cite alone.h5 --module twin.so",
+		0, "{ongaro2014,");
+}
+
 /* An attack that does BODY, and then sends 1000 as the first number. */
 static void write_crafting(void)
 {

@@ -9,7 +9,8 @@ A guide's fenced blocks count when the fence says what they are:
                                lines of "...", stand there word for word and in this order. One that the tree
                                has not is made; further blocks of the same name are added to its end.
     ```diff attacks/craft.c    A change of a file that the tree has, as in `git diff` without its head: the
-                               lines with a blank or a minus must stand there once.
+                               lines with a blank or a minus must stand there once. A file that a command of the guide
+                               writes is changed in its turn, between the commands.
     ```console                 Lines after "$ " are commands, run in the copy; what follows each must be said by
                                it, in this order; "..." stands for anything, alone for any lines. One that
                                says nothing in the guide must succeed. What builds or looks at the tree (ninja,
@@ -118,7 +119,8 @@ class Copy:
 		self.made, self.changed = [], []
 		self.examples = {} # what has been taken out: files, and the names that are listed
 		self.whole = {} # of these, those that the guide gives whole, and their lines so far
-		self.environment = dict(os.environ, PATH=self.path("build") + ":" + os.environ["PATH"], **AS_ROOT)
+		self.environment = dict(os.environ, PATH=self.path("build") + ":" + os.environ["PATH"],
+			PKG_CONFIG_PATH=os.path.join(build, "meson-uninstalled"), **AS_ROOT)
 		for at, folders, files in os.walk(source):
 			folders[:] = [f for f in folders if not f.startswith((".", "build"))]
 			here = os.path.join(folder, os.path.relpath(at, source))
@@ -208,8 +210,11 @@ class Copy:
 				raise Stumble("%s has not, in this place, what begins with: %s" % (name, piece[0]))
 			at = found[0] + len(piece)
 
+	def is_written_later(self, name):
+		return not self.is_of_the_tree(name) and name not in self.made
+
 	def diff_block(self, name, lines):
-		if not self.is_of_the_tree(name) and name not in self.made:
+		if not os.path.exists(self.path(name)):
 			raise Stumble("there is no %s to change" % name)
 		for hunk in pieces_of(lines, lambda line: line.startswith("@@") or line.strip() == "..."):
 			hunk = [line or " " for line in hunk]
@@ -358,7 +363,8 @@ def follow(source, build, guide):
 				copy.take_out(name, not any(is_gap(l) for _, k, n, all in blocks if (k, n) == (kind, name) for l in all))
 		for line, kind, name, lines in blocks:
 			if kind == "diff" and name:
-				copy.diff_block(name, lines)
+				if not copy.is_written_later(name):
+					copy.diff_block(name, lines)
 				n_files += 1
 			elif name and kind != "console":
 				copy.file_block(name, lines)
@@ -371,6 +377,8 @@ def follow(source, build, guide):
 				left_out.append(needed)
 			elif kind == "console":
 				n_commands += copy.console_block(lines)
+			elif kind == "diff" and name and copy.is_written_later(name):
+				copy.diff_block(name, lines)
 	except Stumble as stumble:
 		raise Stumble("%s:%d: %s" % (guide, line, stumble))
 	finally:
