@@ -25,3 +25,11 @@ void protocol_use_rules_of_1_0(struct plugin_value *protocol)
 		settings->has_no_reserve = true;
 	}
 }
+
+void protocol_use_rules_of_1_1(struct plugin_value *protocol)
+{
+	if (protocol->plugin == &protocol_pbft.plugin) {
+		struct pbft_settings *settings = (void *)protocol->settings;
+		settings->has_rules_of_1_1 = true;
+	}
+}

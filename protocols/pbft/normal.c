@@ -2,6 +2,9 @@
 #include "pbft.h"
 #include "repair.h"
 
+#define RELAY_SHARE \
+	.25 /* of the primary's CPU time, for the relays of all backups; chosen, and a tenth works as well */
+
 /* Prepares a slot for another instance, or for a new view of the same one. It is a function of its own to keep the
  * common case short. */
 static __attribute__((noinline)) void slot_renew(struct node *node, struct pbft_slot *slot, uint64_t instance)
@@ -156,6 +159,30 @@ void pbft_forward(struct node *node, uint32_t to, transaction_id transaction)
 	pbft_send(node, to, message);
 }
 
+/* Departs from OSDI'99 4.1, where a client has only one open request. After an outage, ours repeat their whole backlog to
+ * all replicas, and n - 1 relays of each request would keep the primary overloaded. Each backup therefore has a token
+ * bucket with its part of RELAY_SHARE, which can save up for a base timeout. It assumes that the primary has its own costs. */
+static bool take_relay(struct node *node)
+{
+	struct pbft *pbft = pbft_of(node);
+	const struct pbft_settings *settings = pbft_settings_of(node);
+	const struct node_costs costs = node_costs(node);
+	const sim_time check_ns = settings->authentication == PBFT_MACS ? costs.mac_ns : costs.verify_ns;
+	const double price_ns = (node->n_validators - 1) * (double)sim_time_add(costs.receive_ns, check_ns) / RELAY_SHARE;
+	if (price_ns == 0 || settings->has_rules_of_1_1) {
+		return true;
+	}
+	if (pbft->relays_paid_at < node_now(node)) {
+		pbft->relays_paid_at = node_now(node);
+	}
+	if (pbft->relays_paid_at - node_now(node) > settings->base_ns) {
+		node_log(node, "relays have had their share of the primary's CPU -> only wait for the request");
+		return false;
+	}
+	pbft->relays_paid_at = sim_time_add(pbft->relays_paid_at, price_ns > 1e18 ? SIM_NEVER : (sim_time)price_ns);
+	return true;
+}
+
 void pbft_on_request(struct node *node, const struct message *message)
 {
 	struct pbft *pbft = pbft_of(node);
@@ -191,7 +218,7 @@ void pbft_on_request(struct node *node, const struct message *message)
 	if (!known) {
 		request_queue_push(&pbft->requests, node_arena(node), transaction);
 	}
-	if ((message->flags & (PBFT_FLAG_FORWARDED | REQUEST_OWN)) == 0 && !pbft->changing) {
+	if ((message->flags & (PBFT_FLAG_FORWARDED | REQUEST_OWN)) == 0 && !pbft->changing && take_relay(node)) {
 		/* OSDI'99 4.4: a backup relays the request to the primary and waits for its execution. */
 		node_log(node, "request at a backup -> relay to the primary");
 		pbft_forward(node, pbft_primary(node, pbft->view), transaction);
@@ -484,6 +511,49 @@ void pbft_vote_written(struct node *node, enum pbft_kind kind, uint64_t view, ui
 	}
 }
 
+/* Departs from OSDI'99 4.4, where a replica ignores the messages of a view that it has left. If it has left alone, it would
+ * lag for as long as the others keep that view. It must not vote there, since its view change has reported all that it has
+ * prepared. But a quorum of commits shows that f+1 honest replicas have prepared the batch, so it may execute it. */
+static void observe(struct node *node, const struct message *message)
+{
+	struct pbft_slot *slot = pbft_place(node, message->instance);
+	if (slot->instance != message->instance || slot->view < message->view) {
+		slot_renew(node, slot, message->instance);
+		slot->view = message->view;
+	}
+	if (slot->view != message->view || slot->committed_batch != NULL) {
+		return;
+	}
+	if (message->kind == PBFT_COMMIT) {
+		vote_set_add(&slot->commits, node, message->from, message->digest, slot->batch != NULL);
+	} else if (slot->batch == NULL && message->from == pbft_primary(node, message->view)) {
+		slot->batch = message->body;
+		vote_set_settle(&slot->commits, node_arena(node), slot->batch->digest, node->n_validators);
+	}
+	if (slot->batch != NULL && slot->commits.n >= pbft_of(node)->quorum) {
+		node_log(node, "a quorum of commits in a view that this replica has left -> commit without a vote");
+		slot->committed_batch = slot->batch;
+		node_committed(node, slot->instance, slot->view, slot->batch);
+		pbft_execute(node);
+	}
+}
+
+/* Handles a message of an earlier view. Only the view in which f+1 others work counts, so that an attacker cannot
+ * displace its commits by naming a later one. */
+static __attribute__((noinline)) void on_earlier_view(struct node *node, const struct message *message)
+{
+	const struct pbft *pbft = pbft_of(node);
+	if (!pbft->changing || message->view != pbft->others_view || message->kind == PBFT_PREPARE ||
+		message->instance <= pbft->executed || pbft_settings_of(node)->has_rules_of_1_1) {
+		return;
+	}
+	if (message->instance <= pbft_high_watermark(node)) {
+		observe(node, message);
+	} else {
+		pbft_buffer(node, message);
+	}
+}
+
 /* Whether a message is for the current view and between the watermarks. Early messages are buffered. */
 static inline bool in_time(struct node *node, const struct message *message)
 {
@@ -492,10 +562,14 @@ static inline bool in_time(struct node *node, const struct message *message)
 		message->instance <= pbft_high_watermark(node)) {
 		return true;
 	}
-	if (message->view < pbft->view || message->instance <= pbft->stable) {
+	if (message->instance <= pbft->stable) {
 		return false; /* the message is late */
 	}
-	pbft_buffer(node, message);
+	if (message->view < pbft->view) {
+		on_earlier_view(node, message);
+	} else {
+		pbft_buffer(node, message);
+	}
 	return false;
 }
 

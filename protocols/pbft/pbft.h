@@ -45,6 +45,8 @@ struct pbft_settings {
 	int64_t n_in_flight; /* maximum number of instances in flight */
 	bool paced;          /* `window: auto` without batch_delay */
 	bool has_no_reserve; /* as in release 1.0 */
+	/* As in release 1.1, a replica ignores a view that it has left, and backups relay all requests. */
+	bool has_rules_of_1_1;
 	struct window_reserve reserve;
 	sim_time batch_delay_ns;
 	sim_time view_timeout_ns; /* SIM_NEVER: off */
@@ -261,7 +263,8 @@ struct pbft {
 	struct request_queue waiting_order; /* the transactions of `waiting`, the oldest first, and some executed ones */
 	/* The number of transactions at its head that have waited since the view began. */
 	uint32_t n_overdue;
-	transaction_id timed; /* the transaction for which the view timer runs */
+	transaction_id timed;    /* the transaction for which the view timer runs */
+	sim_time relays_paid_at; /* the time at which its relays so far are within their share of the primary's CPU */
 
 	struct pbft_checkpoint *checkpoints; /* checkpoints between the watermarks: a ring of L / K */
 	uint64_t n_checkpoints;

@@ -162,7 +162,7 @@ static sim_time *sent_until(struct node *node)
 void pbft_resend_view_change(struct node *node, uint32_t to)
 {
 	struct pbft *pbft = pbft_of(node);
-	/* A replica that has left a view alone follows the others by state transfer. They need its view change only when
+	/* A replica that has left a view alone follows the others without voting. They need its view change only when
 	 * they make no progress. */
 	sim_time now = node_now(node), timeout_ns = pbft_timeout_ns(node) / 2, base_ns = pbft_settings_of(node)->base_ns;
 	sim_time wait_ns = timeout_ns < base_ns ? timeout_ns : base_ns, *until = &sent_until(node)[to];

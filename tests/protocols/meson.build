@@ -19,6 +19,7 @@ names = [
   'pbft_costs',
   'pbft_fast',
   'pbft_liars',
+  'pbft_lone_backup',
   'pbft_new_view',
   'pbft_normal',
   'pbft_options',

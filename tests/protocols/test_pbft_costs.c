@@ -34,6 +34,30 @@ TEST(test_processor_time)
 	}
 }
 
+/* The number of relays that reach a silent primary, if its three backups get 1,000 requests in each of ten seconds. */
+static uint64_t n_relayed(struct node_costs costs, const char *settings)
+{
+	struct cluster *cluster = cluster_make(.protocol = settings, .n = 4, .costs = costs, .quiet = true);
+	const size_t relays = cluster_rule(cluster, .kind = MESSAGE_REQUEST, .to = NODE(0), .do_drop = true);
+	for (uint32_t backup = 1; backup < 4; backup++) {
+		cluster_submit_many(cluster, 0, ms(1), backup, 0, 10000);
+	}
+	cluster_run(cluster, seconds(10.5));
+	const uint64_t n = cluster_struck(cluster, relays);
+	cluster_destroy(cluster);
+	return n;
+}
+
+/* A quarter of the ten seconds, and of the fifteen that are saved up, suffices for 25,000 relays of 250 us. */
+TEST(test_relays_take_a_quarter_of_the_primarys_time)
+{
+#define PATIENT "pbft view_timeout=15s"
+	const struct node_costs costs = {.receive_ns = 50000, .verify_ns = 200000, .mac_ns = 1000};
+	assert_in_range(n_relayed(costs, PATIENT), 24990, 25010);
+	assert_int_equal(n_relayed(costs, PATIENT " authentication=macs"), 30000);
+	assert_int_equal(n_relayed((struct node_costs){0}, PATIENT), 30000);
+}
+
 /* 8 bytes a receiver in every copy. */
 TEST(test_bytes)
 {

@@ -323,22 +323,6 @@ TEST(test_views_without_end_are_refused)
 	cluster_destroy(cluster);
 }
 
-/* While it changes the view a replica takes no messages of the old one. */
-TEST(test_no_old_messages_while_changing)
-{
-	struct cluster *cluster = pbft_cluster(4, PBFT);
-	size_t rule = cluster_rule(cluster, .kind = PBFT_COMMIT, .to = NODE(3), .do_hold = true);
-	cluster_rule(cluster, .kind = PBFT_STATUS, .do_drop = true);
-	cluster_submit(cluster, 0, 0, 7);
-	cluster_run(cluster, ms(1500)); /* node 3 alone wants view 1 */
-	assert_int_equal(cluster_view(cluster, 3), 1);
-	cluster_rule_end(cluster, rule);
-	assert_int_equal(cluster_release(cluster), 3);
-	cluster_run(cluster, seconds(2));
-	assert_int_equal(cluster->nodes[3].n_committed, 0);
-	cluster_destroy(cluster);
-}
-
 /* Votes of the next view that overtake the new view are held and count when it has come. */
 TEST(test_votes_before_the_new_view)
 {
