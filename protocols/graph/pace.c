@@ -34,6 +34,21 @@ static uint32_t missing_leader(const struct node *node, uint64_t round)
 	return NODE_NONE;
 }
 
+/* The round that the node's next block follows. A node that lags skips to the latest round with a quorum. Where rules hold
+ * blocks back, the others cannot leave that round without its leader's block or a timeout. Its leader therefore makes that
+ * block first, if it has the previous leader's. */
+static uint64_t parent_round(const struct node *node)
+{
+	const struct graph *graph = graph_of(node);
+	const uint64_t at = graph->quorum_round;
+	if (graph->rules->may_advance == NULL || at <= graph->round || at < 2 ||
+		graph->rules->leader(node, at, 0) != node->id) {
+		return at;
+	}
+	const uint32_t previous = graph->rules->leader(node, at - 1, 0);
+	return previous != NODE_NONE && graph_has(graph_level(graph, at - 1), previous) ? at - 1 : at;
+}
+
 /* Babel et al., section 3.1: a node makes a block after blocks of a quorum in the last round. It also waits for the
  * leaders' blocks, and for votes for the previous leaders, so that these get their certificates.
  *
@@ -42,7 +57,7 @@ static uint32_t missing_leader(const struct node *node, uint64_t round)
 static bool has_waited(struct node *node)
 {
 	struct graph *graph = graph_of(node);
-	uint64_t at = graph->quorum_round;
+	uint64_t at = parent_round(node);
 	if ((graph->behind_until != 0 && node_now(node) < graph->behind_until) || at < graph->round ||
 		graph_latest(graph, node->id) < graph->round || (graph->last <= at && !graph_has_work(node))) {
 		return false;
@@ -69,7 +84,7 @@ static bool is_due(struct node *node)
 {
 	const struct graph *graph = graph_of(node);
 	return has_waited(node) &&
-		(graph->rules->may_advance == NULL || graph->rules->may_advance(node, graph->quorum_round));
+		(graph->rules->may_advance == NULL || graph->rules->may_advance(node, parent_round(node)));
 }
 
 void graph_make_block(struct node *node)
@@ -244,7 +259,7 @@ static void make_block(struct node *node)
 {
 	struct graph *graph = graph_of(node);
 	struct graph_block *block = block_to_fill(node);
-	block->round = graph->quorum_round + 1;
+	block->round = parent_round(node) + 1;
 	block->author = node->id;
 	block->batch = graph->waiting.n == 0 ? graph->nothing : take_batch(node);
 	graph->n_own_blocks++;
@@ -287,7 +302,7 @@ void graph_timer(struct node *node, unsigned which)
 		if (is_due(node)) {
 			make_block(node);
 		}
-	} else if (graph->quorum_round == graph->waits_in) {
+	} else if (parent_round(node) == graph->waits_in) {
 		node_log(node,
 			"a leader's block, or votes for an earlier leader's, are missing after the timeout -> continue without them");
 		graph->n_timeouts++;

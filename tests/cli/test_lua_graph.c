@@ -102,6 +102,16 @@ TEST(sailfish_recovers_lost_messages)
 		0, "completed");
 }
 
+/* Large blocks make a leader lag now and then. Each turn that it skipped would cost a timeout, and the backlog would grow. */
+TEST(a_lagging_leader_of_sailfish_makes_the_block_of_its_round)
+{
+	write_file("lag.yaml",
+		"seed: 7\nvalidators: 4\nprotocol: sailfish\nstop: {time: 30 s}\n"
+		"network: {latency: {kind: lognormal, median: 6.08 ms, sigma: 0.42}, bandwidth: 20 Mbit/s}\n"
+		"workload: {kind: requests, size: 4345 B, arrivals: 80 /s}\n");
+	assert_true(column_of("$SYNOD run lag.yaml ", "latency_p99_s") < .3);
+}
+
 TEST(short_searches_find_nothing)
 {
 	expect(
