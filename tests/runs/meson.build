@@ -83,6 +83,7 @@ names = [
   'training/fltrain_defences',
   'training/fltrain_learns',
   'training/fltrain_papers',
+  'training/lagging_validators',
   'training/precision',
   'training/sampled_clients',
   'training/sessions',

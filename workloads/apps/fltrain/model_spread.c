@@ -96,12 +96,19 @@ struct model_spread model_spread_of_replicas(const struct outside *outside, cons
 	struct arena scratch = {0};
 	const struct version **versions = arena_array(&scratch, const struct version *, shared->n_validators);
 	struct version *models = arena_array(&scratch, struct version, shared->n_validators);
-	uint32_t n = 0, common = UINT32_MAX;
+	uint32_t n = 0, newest = 0;
 	for (uint32_t i = 0; i < shared->n_validators && shared->settings->sessions == 1; i++) {
 		if (outside_honest(outside, i) && outside_alive(outside, i) && !outside_attacks(outside, i)) {
 			versions[n] = session_of(outside, i)->version;
-			common = versions[n]->number < common ? versions[n]->number : common;
+			newest = versions[n]->number > newest ? versions[n]->number : newest;
 			n++;
+		}
+	}
+	uint32_t common = newest;
+	for (uint32_t i = 0; i < n; i++) {
+		const bool has_fallen_behind = !outside->replicas_differ && versions[i]->number + USUAL_LAG_ROUNDS < newest;
+		if (versions[i]->number < common && !has_fallen_behind) {
+			common = versions[i]->number;
 		}
 	}
 	for (uint32_t i = 0; i < n; i++) {

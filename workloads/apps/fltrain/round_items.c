@@ -1,10 +1,12 @@
 /* The rounds of a training as the run's items, and what is measured when a round closes. */
 #include "gradient_alarms.h"
+#include "model_spread.h"
 #include "node_jobs.h"
 #include "parallel_sessions.h"
 #include "sampled_clients.h"
 
 #include "sim/real.h"
+#include "workloads/outside.h"
 
 void round_items_open(struct outside *outside, struct fl_nodes *training, uint32_t round)
 {
@@ -39,14 +41,36 @@ static double fingerprint(const struct version *version)
 	return version != NULL && version->stepped ? (double)(version->weights_digest >> 11) : real_nan();
 }
 
+/* A validator that is cut off or far behind would hold up the answers to all later rounds, and the training would seem to
+ * halt. The next honest validator that has closed the round therefore answers for it. */
+static uint32_t stand_in_for(
+	const struct outside *outside, const struct fl_nodes *training, uint32_t client, uint32_t round)
+{
+	if (outside->replicas_differ || training->rounds[round].closed == SIM_NEVER ||
+		version_of_round(outside, client, round) != NULL) {
+		return client;
+	}
+	const uint32_t n = training->shared->n_validators, own = session_of(outside, client)->version->number;
+	const bool is_out = outside->ops->is_out(outside, client);
+	for (uint32_t i = 1; i < n && (is_out || own + USUAL_LAG_ROUNDS < training->n_rounds); i++) {
+		const uint32_t other = (client + i) % n, number = session_of(outside, other)->version->number;
+		if (number > round && (is_out || number > own + USUAL_LAG_ROUNDS) && outside_serves(outside, other) &&
+			!outside_lies(outside, other)) {
+			return other;
+		}
+	}
+	return client;
+}
+
 void round_items_settle(struct outside *outside, struct fl_nodes *training)
 {
 	while (training->n_settled < training->n_rounds && !outside_is_over(outside)) {
 		uint32_t round = training->n_settled, client = outside_client(outside, round);
 		if (!outside_serves(outside, client) || outside_lies(outside, client)) {
 			client = outside_answerer(outside, client);
-			outside_move(outside, round, client);
 		}
+		client = stand_in_for(outside, training, client, round);
+		outside_move(outside, round, client);
 		const struct version *version = version_of_round(outside, client, round);
 		bool over = session_of(outside, client)->phase >= PHASE_COMPLETED;
 		if ((version == NULL && !over) || !outside_serves(outside, client)) {
