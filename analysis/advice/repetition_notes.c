@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "lab/repetitions.h"
 #include "lab/trace.h"
+#include "protocols/protocol.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -47,10 +48,29 @@ bool *repeating_points(const struct summary *summary)
 	return repeats_more;
 }
 
+/* Would repetitions change a run that lacks them? They cost time where resources are limited, and are sent at all only if
+ * some waits are long. Without a leader's timeout, and below the protocol, they follow other rules. */
+static bool would_change(const struct summary *summary, size_t point, const struct run_values *run, const void *context)
+{
+	const struct scenario *scenario = scenario_point(summary->file, point);
+	const enum repeating repeating = scenario_repeating(scenario);
+	if (repeating == REPEATING_UNUSED || repeating == REPEATING_ON) {
+		return false;
+	}
+	const sim_time timeout_ns =
+		protocol_patience_of((const void *)scenario->protocol.plugin, scenario->protocol.settings).least_ns;
+	if (timeout_ns == SIM_NEVER || scenario->mempool.plugin != NULL || scenario->network.gossip.plugin != NULL) {
+		return true;
+	}
+	const double usual_s = fmin(REPEATED_TAIL * value_of(summary, run, "latency_p50_s"), sim_time_to_s(timeout_ns) / 2);
+	return value_of(summary, run, "processor_busy") > 0 || value_of(summary, run, "card_busy") > 0 ||
+		!(value_of(summary, run, "latency_max_s") < usual_s);
+}
+
 void repetition_notes(const struct summary *summary, struct note_list *notes)
 {
 	bool *repeats_more = repeating_points(summary);
-	if (summary_select(summary, is_marked, repeats_more) > 0) {
+	if (summary_select(summary, is_marked, repeats_more) > 0 && summary_select(summary, would_change, NULL) > 0) {
 		note_list_put(notes, NOTE("mixed-repetitions"));
 	}
 	free(repeats_more);

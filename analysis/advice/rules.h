@@ -34,6 +34,13 @@ bool loses_at_random(const struct scenario *scenario);
 /* Does the point leave it to a rule how many proposals may be open, and so how large its batches become? */
 bool has_automatic_window(const struct summary *summary, size_t point);
 
+/* NaN: the run has no such KPI. */
+static inline double value_of(const struct summary *summary, const struct run_values *run, const char *kpi)
+{
+	const int at = kpi_find(summary->kpis, kpi);
+	return at < 0 ? (double)NAN : run->values[at];
+}
+
 /* A run_test whose context has a bool for each point. */
 static inline bool is_marked(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *marks)

@@ -43,8 +43,11 @@ TEST(only_defaults_that_decide_a_shown_kpi_are_named)
 	expect_named("--kpi latency_mean_s --set workload.deadline=auto", "workload.deadline");
 	expect_named("--kpi latency_mean_s --set workload.deadline=2s", "");
 	expect_named("--kpi messages_per_item", "");
-	expect_named("--kpi mae", "workload.deadline");
-	expect("cat said", 0, "100 % of the items reached the default");
+	expect_named("--kpi mae", ""); /* no deadline would bring the missing report */
+	expect_named(
+		"--kpi mae --set protocol=none --set 'claims=[]' --set 'faults=[{kind: slow-link, from_nodes: [6], delay: 3 s}]'",
+		"workload.deadline");
+	expect("cat said", 0, "% of the items were closed without a late report at the default");
 	expect_named("--set 'faults=[]'", "");
 }
 
@@ -60,14 +63,14 @@ TEST(more_replications_remove_no_note)
 	expect_named("--kpi accuracy --set 'faults=[{kind: crash, nodes: [5, 6]}]'", ""); /* all of the others count */
 }
 
-/* A crashed validator makes the items wait from some time on. They are 10 s apart, and otherwise take 40 ms. */
+/* A validator's reports come late from some time on. The items are 10 s apart, and otherwise take 40 ms. */
 TEST(one_threshold_decides)
 {
 	write_file("s.yaml",
-		"validators: 4\nprotocol: pbft\nstop: {items: 10}\nfaults: [{kind: crash, nodes: [3]}]\n"
+		"validators: 4\nprotocol: pbft\nstop: {items: 10}\nfaults: [{kind: slow-link, from_nodes: [3], delay: 3 s}]\n"
 		"workload: {kind: dimweight, quorum: n, arrivals: {kind: regular, rate: 0.1 /s}}\n");
 	expect_named("--kpi mae --set faults.0.from=85s", "workload.deadline");
-	expect("cat said", 0, "note: 20 % of the items reached");
+	expect("cat said", 0, "note: 20 % of the items were closed");
 	expect_named("--kpi mae --set faults.0.from=95s", "");
 }
 
@@ -209,6 +212,58 @@ TEST(the_election_of_raft_is_not_blamed_on_the_timeout_of_clients)
 		"stop: {time: 8 s}\nfaults: [{kind: crash, nodes: [0], from: 4 s}]\n");
 	only_first_says("--set 'faults=[{kind: loss, probability: 0.2, among: all}]'", "",
 		"waited for the default `workload.client_timeout`");
+}
+
+/* The items of the minority wait for the end of the cut, while election timers and deadlines expire in vain. */
+TEST(a_wait_for_the_end_of_a_fault_is_blamed_on_no_timer)
+{
+	write_file("s.yaml",
+		"validators: 5\nprotocol: raft\nworkload: {kind: vector, arrivals: 20 /s}\nstop: {time: 10 s}\n"
+		"faults: [{kind: isolate, nodes: [3, 4], from: 1 s, lasts: 6 s}]\n");
+	expect_named("--kpi latency_mean_s", "");
+	expect_named("--kpi latency_mean_s --set faults.0.lasts=off", "");
+	expect_named("--kpi latency_mean_s,messages_per_item --set protocol=pbft --set workload.kind=requests", "");
+}
+
+/* Each item takes the stated deadline, which happens to resemble the election timeout. */
+TEST(the_crash_of_a_follower_is_not_blamed_on_the_leaders_timeout)
+{
+	write_file("s.yaml",
+		"validators: 5\nprotocol: raft\nworkload: {kind: vector, quorum: n, deadline: 1.2 s}\nstop: {items: 20}\n"
+		"faults: [{kind: crash, nodes: [4]}]\n");
+	expect_named("--kpi latency_mean_s", "");
+}
+
+TEST(waits_of_the_warm_up_are_not_blamed)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: {kind: requests, arrivals: 20 /s}\nstop: {time: 12 s}\n"
+		"faults: [{kind: crash, nodes: [0], from: 1 s}]\n");
+	only_first_says("", "--set warmup=5s", "of the latency waited");
+	only_first_says("", "--set warmup=auto", "of the latency waited");
+}
+
+TEST(lost_predictions_wait_for_the_timeout_of_clients)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nworkload: {kind: vector, quorum: n, arrivals: 20 /s}\nstop: {items: 100}\n");
+	only_first_says("--set network.loss=0.05", "", "waited for the default `workload.client_timeout`");
+	only_first_says("--set 'faults=[{kind: loss, probability: 0.05}]'", "--set 'faults=[{kind: loss, probability: 0}]'",
+		"waited for the default `workload.client_timeout`");
+}
+
+/* Five of seven sensors agree in each row, and the two others differ from them by 1. */
+TEST(equal_reports_are_named_instead_of_the_threshold)
+{
+	write_file(
+		"s.yaml", "validators: 7\nprotocol: raft\nworkload: {kind: readings, data: d.csv, quorum: n}\nscorer: mad\n");
+	expect(
+		"(echo truth,a,b,c,d,e,f,g; for i in 1 2 3 4 5 6; do echo 9,8,10,9,9,9,9,9; echo 9,9,9,10,8,9,9,9; done) >d.csv",
+		0, NULL);
+	only_first_says("--set scorer=classifier", "--set scorer=z-score", "often equal");
+	only_first_says("", "--set workload=dimweight --set stop.items=50", "often equal");
+	only_first_says("--set 'membership={kind: suspend, every: 4}'", "--set scorer=none", "often equal");
+	expect_named("--kpi mae", "");
 }
 
 TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)

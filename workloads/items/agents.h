@@ -139,7 +139,7 @@ struct items_outside {
 	uint64_t n_ties;                  /* of the accepted closings */
 	uint32_t n_audiences;             /* of the adversary */
 	struct range_watch *range;        /* workloads/honest_range.h */
-	uint32_t n_overdue;               /* items that were open at their deadline */
+	uint32_t n_overdue, n_cut_short;  /* items that their deadline has closed; those without a report that was sent */
 	struct deadlines *deadlines;      /* NULL: no item has been overdue */
 	unsigned batch_kind;              /* of the commands whose body is a list of reports; 0: there are none */
 	struct expected_memory *expected; /* expected_memory.h; NULL: no attack needs it */
