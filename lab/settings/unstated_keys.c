@@ -11,6 +11,7 @@
 #include "sim/exchange.h"
 #include "scenarios/as_data.h"
 #include "scenarios/default_keys.h"
+#include "scenarios/number_keys.h"
 #include "scenarios/population.h"
 #include "workloads/membership.h"
 #include "workloads/quorums.h"
@@ -130,6 +131,40 @@ static bool applies_aggregator(const struct scenario *scenario)
 	return !is_exchange(scenario) || !((const struct exchange_settings *)scenario->protocol.settings)->is_dolev;
 }
 
+/* Without a delay, each prediction of an item may get an instance of its own. */
+static void add_batch_delay(const struct scenario_file *file, size_t point, struct note_phrase *entries)
+{
+	const struct scenario *scenario = scenario_point(file, point);
+	const struct app *app = (const void *)scenario->workload.plugin;
+	struct number_key batch, delay;
+	if (app->predicted && scenario_number_key(scenario, "protocol.batch_delay", &delay) && delay.value == 0 &&
+		scenario_number_key(scenario, "protocol.batch", &batch) && batch.value != 1 &&
+		scenario_leaves_auto(file, point, "protocol.batch_delay")) {
+		text_append(entries->text, sizeof(entries->text), "`protocol.batch_delay`=0 s;");
+	}
+}
+
+static void add_max_error(const struct scenario_file *file, size_t point, struct note_phrase *entries)
+{
+	struct default_key key;
+	if (scenario_default_key(file, point, "workload.max_error", &key) == DEFAULT_NUMBER) {
+		text_append(entries->text, sizeof(entries->text), "`workload.max_error`=%.3g;", strtod(key.value, NULL));
+	}
+}
+
+/* The first validator usually leads, so a few clients are nearer to the leader than clients everywhere. */
+static void add_client_places(const struct scenario *scenario, struct note_phrase *entries)
+{
+	const struct app *app = (const void *)scenario->workload.plugin;
+	const struct workload_common *common = scenario->workload.settings;
+	const bool has_regions = plugin_setting(&scenario->network.latency, "places validators in regions") != NULL;
+	if (!app->has_clients || scenario->network.clients.plugin != NULL || !has_regions) {
+		return;
+	}
+	text_append(entries->text, sizeof(entries->text), "`network.clients`=%s;",
+		common->clients == 1 ? "in the region of validator 0" : "in the validators' regions in turn");
+}
+
 void unstated_keys_store(struct point_settings *settings, const struct scenario_file *file, size_t point)
 {
 	struct note_phrase entries = {""};
@@ -141,5 +176,8 @@ void unstated_keys_store(struct point_settings *settings, const struct scenario_
 	for (size_t i = 0; i < scenario->attacks.n; i++) {
 		add_strengths(file, point, i, &entries);
 	}
+	add_max_error(file, point, &entries);
+	add_batch_delay(file, point, &entries);
+	add_client_places(scenario, &entries);
 	settings_put(settings, point, "summary.unstated", entries.text);
 }

@@ -34,6 +34,9 @@ static const struct {
 	{"p95delay", "latency_p95_s"},
 	{"p99delay", "latency_p99_s"},
 	{WORDS_PER_SECOND, "throughput_per_s"},
+	{"meantimetocommit", "commit_mean_s"},
+	{"mediantimetocommit", "commit_p50_s"},
+	{"timetocommit99thpercentile", "commit_p99_s"},
 };
 
 static const struct heading_unit thousands_per_second = {"k/s", UNIT_RATE, 1000, "", 0};

@@ -385,18 +385,19 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 TEST(the_legend_has_the_unstated_quorum_and_strengths)
 {
 	static const char line[] =
-		"\nby default: `aggregator` median; `workload.quorum` 9 of 13; alie `z` 0.253; pgd `epsilon` 0.1; targeted `factor` 1.5; targeted `threshold` 1\n";
+		"\nby default: `aggregator` median; `workload.quorum` 9 of 13; alie `z` 0.253; `protocol.batch_delay` 0 s; pgd `epsilon` 0.1; targeted `factor` 1.5; targeted `threshold` 1\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
 	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, line);
 	expect("$SYNOD show s.h5 --summary", 0, line);
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
-		"By default: aggregator median; workload.quorum 9 of 13; alie z 0.253.");
+		"By default: aggregator median; workload.quorum 9 of 13; alie z 0.253; protocol.batch\\_delay 0 s.");
 	expect("$SYNOD run s.yaml -q --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
-		"\nby default: `aggregator` median; `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...\n");
-	only_first_says(
-		"", "--set aggregator=median --set workload.quorum=9 --set 'sweep={attacks.0.z: [0, 1]}'", "by default:");
+		"\nby default: `aggregator` median; `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...; `protocol.batch_delay` 0 s\n");
+	only_first_says("",
+		"--set aggregator=median --set workload.quorum=9 --set protocol.batch_delay=0s --set 'sweep={attacks.0.z: [0, 1]}'",
+		"by default:");
 	only_first_says("", "--set attacks.0.kind=targeted --set attacks.0.offset=1", "`factor`");
 }
 
@@ -408,6 +409,20 @@ TEST(the_legend_has_only_an_aggregator_and_a_threshold_that_act)
 	only_first_says("", "--set workload.validation=tolerance --set protocol.batch=1", "`aggregator` median");
 	only_first_says("", "--set workload=requests --set 'attacks=[]'", "`aggregator`");
 	only_first_says("", "--set workload=readings", "targeted `threshold`");
+}
+
+TEST(the_legend_has_the_batching_the_tolerated_error_and_the_clients_region)
+{
+	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: readings, noise: 2}\nstop: {items: 2}\n");
+	only_first_says("", "--set protocol.batch_delay=0s", "`protocol.batch_delay` 0 s");
+	only_first_says("--set protocol=pbft", "--set protocol.batch=1", "`protocol.batch_delay` 0 s");
+	only_first_says("", "--set workload.max_error=6", "`workload.max_error` 6");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 2}\n"
+		"network: {latency: {kind: regions, matrix: aws, place: [us-east-1, eu-west-1]}}\n");
+	only_first_says("", "--set 'network.clients.regions=[us-east-1]'",
+		"by default: `network.clients` in the region of validator 0");
+	only_first_says("--set workload.clients=4", "--set network.latency=2ms", "regions in turn");
 }
 
 /* The delay is the timeout minus four one-way delays. */

@@ -80,9 +80,10 @@ TEST(a_fragment_has_its_share_and_a_merkle_path)
  * commit time follow. */
 TEST(coding_takes_time_by_the_byte)
 {
-#define CODED RUN("disperse.lua") "--set workload.size=999960B --set node.code_per_mb=7ms "
-	expect(CODED "| tr -s ' '", 0, " 61 27 ");
-	expect(CODED "--set protocol.how=unchecked | tr -s ' '", 0, " 54 27 ");
+#define CODED \
+	RUN("disperse.lua") "--set workload.size=999960B --set node.code_per_mb=7ms --kpi latency_mean_s,commit_mean_s "
+	expect(CODED "| tr -s ' '", 0, " 61 27\n");
+	expect(CODED "--set protocol.how=unchecked | tr -s ' '", 0, " 54 27\n");
 }
 
 TEST(only_the_check_detects_inconsistent_fragments)
