@@ -26,16 +26,18 @@ static const struct option_spec options[] = {
 		"logarithmic axes: x, y, x,y or none (kinds line, pareto, scatter and limit; box, series and rounds: y; latency-cdf: x)"},
 	{"--width", NULL, "WIDTH",
 		"the figure's width: a length such as 8 cm, 3.3 in or 229.5pt, column (8.5 cm) or page (17.5 cm); default: by content"},
+	{"--height", NULL, "LENGTH", "the height of the whole figure, such as 4.5 cm (default: by content)"},
 	{"--xrange", NULL, "LOW:HIGH", "the part of the x axis to show, such as 0:500 or '0:500 ms' (with --kind)"},
 	{"--yrange", NULL, "LOW:HIGH", "the same of the y axis"},
 	{"--mark", NULL, "AXIS=VALUE", "a dashed line, such as a limit: x=500 or 'y=500 ms' (with --kind)"},
 	{"--title", NULL, "TEXT", "the figure's title; none: no title"},
 	{"--note", NULL, "TEXT", "the caption below the figure; none: print it instead"},
-	{"--xlabel", NULL, "TEXT", "the label of the x axis (with --kind); none: no label"},
+	{"--xlabel", NULL, "TEXT",
+		"the label of the x axis (with --kind), whose unit the numbers follow: 'Delay (ms)'; none: no label"},
 	{"--ylabel", NULL, "TEXT",
 		"the label of the y axis (with --kind, and --kpi if the kind shows several KPIs); none: no label"},
 	{"--names", NULL, "FILE",
-		"names for arms, swept keys, KPIs, classes and sources, one a line: `pbft = PBFT`, `validators = replicas`, "
+		"names for arms, swept keys, KPIs, classes and sources, one a line: `pbft = PBFT`, `latency_mean_s = Latency (ms)`, "
 		"`faults.0.delay=20 ms = slow link`"},
 	{"--colours", NULL, "LIST", "values that get the first colours, so that several results match: raft,pbft"},
 	{"--font", NULL, "NAME",
@@ -59,6 +61,7 @@ enum {
 	OPTION_THEORY,
 	OPTION_LOG,
 	OPTION_WIDTH,
+	OPTION_HEIGHT,
 	OPTION_XRANGE,
 	OPTION_YRANGE,
 	OPTION_MARK,
@@ -138,6 +141,12 @@ static bool read_values(const struct option_values *values, unsigned *formats, s
 			width);
 		return false;
 	}
+	const char *height = option_last(&values[OPTION_HEIGHT]);
+	request->height_pt = height == NULL ? 0 : figure_length_parse(height, 1);
+	if (height != NULL && request->height_pt == 0) {
+		complain("--height takes a length from 1 to 50 cm such as '4.5 cm' or '120pt', got '%s'", height);
+		return false;
+	}
 	request->font = option_last(&values[OPTION_FONT]);
 	if (request->font != NULL && !figure_font_is_plain(request->font)) {
 		complain("--font takes the name of a family, such as 'Liberation Serif', got '%s'", request->font);
@@ -155,6 +164,9 @@ static bool read_values(const struct option_values *values, unsigned *formats, s
 	if (mark != NULL && !figure_mark_parse(mark, &request->mark)) {
 		complain("--mark takes an axis and a number, such as x=500 or 'y=500 ms', got '%s'", mark);
 		return false;
+	}
+	if (values[OPTION_MARK].n > 1) {
+		fprintf(stderr, "synod: note: a figure has only one --mark, so it gets the last one, %s\n", mark);
 	}
 	struct figure_range *const ranges[] = {&request->x_range, &request->y_range};
 	for (size_t i = 0; i < 2; i++) {
@@ -237,6 +249,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 		.logarithmic = axes == NULL ? 0 : figure_axes_parse(axes),
 		.width = sizes.width,
 		.width_pt = sizes.width_pt,
+		.height_pt = sizes.height_pt,
 		.x_range = sizes.x_range,
 		.y_range = sizes.y_range,
 		.mark = sizes.mark,
@@ -271,9 +284,10 @@ const struct command command_plot = {
 	COMMAND("plot", 0, 1),
 	.summary = "draw figures of a result file, with a gnuplot script and data file for each",
 	.usage =
-		"FILE.h5 [--kind KIND] [--kpi KPI] [--by KEY] [--x KEY] [--theory] [--log AXES] [--width WIDTH] [--xrange LOW:HIGH] [--yrange LOW:HIGH] [--mark AXIS=VALUE] [--where KEY=VALUE]... [--title TEXT] [--note TEXT] [--xlabel TEXT] [--ylabel TEXT] [--names FILE] [--colours LIST] [--font NAME] [--without LIST] [--skipped] [-o DIR|FILE] [--format svg,png,pdf] [--force] | --list",
+		"FILE.h5 [--kind KIND] [--kpi KPI] [--by KEY] [--x KEY] [--theory] [--log AXES] [--width WIDTH] [--height LENGTH] [--xrange LOW:HIGH] [--yrange LOW:HIGH] [--mark AXIS=VALUE] [--where KEY=VALUE]... [--title TEXT] [--note TEXT] [--xlabel TEXT] [--ylabel TEXT] [--names FILE] [--colours LIST] [--font NAME] [--without LIST] [--skipped] [-o DIR|FILE] [--format svg,png,pdf] [--force] | --list",
 	.example = "  synod plot results/demo.h5 -o figures\n"
 			   "  synod plot results/demo.h5 --kind box --kpi latency_p99_s --by protocol --format pdf\n"
 			   "  synod plot mine.h5 --kind scaling --theory\n",
-	.rare = "--theory|--xrange|--yrange|--mark|--note|--xlabel|--ylabel|--names|--colours|--font|--without|--skipped",
+	.rare =
+		"--theory|--height|--xrange|--yrange|--mark|--note|--xlabel|--ylabel|--names|--colours|--font|--without|--skipped",
 };

@@ -112,7 +112,7 @@ void bars_choose_form(struct page *page, const struct figures_request *request, 
 		}
 	}
 	const bool own_axes = request->x_label != NULL || request->y_label != NULL || request->mark.axis != '\0' ||
-		range_is_given(&request->x_range) || range_is_given(&request->y_range);
+		range_is_given(&request->x_range) || range_is_given(&request->y_range) || request->height_pt > 0;
 	struct page in_row = lying; /* a list of panels needs the names only once */
 	in_row.columns = page->n_panels;
 	in_row.rows = 1;
@@ -298,6 +298,7 @@ static void begin_lying(struct plot *plot, const struct bars *bars, struct panel
 	panel->y_min = .4 - (double)n_rows;
 	panel->y_max = .6;
 	plot_panel(plot, panel);
+	script_name_x(plot, &bars->layout->axes[AXIS_X]);
 	if (bars->kpi->quantity.share && panel->x_max > 104 && panel->x_min == 0) {
 		fputs("set xtics 0, 50, 100\n", plot->script);
 	}

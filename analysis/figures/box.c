@@ -167,7 +167,8 @@ static bool find_tails(const struct boxes *boxes, const double *values, size_t n
 	}
 	double kernel = kernel_width(values, n);
 	*low = fmax(values[0] - kernel, boxes->least >= 0 ? 0 : -INFINITY);
-	*high = fmin(values[n - 1] + kernel, boxes->kpi->quantity.share ? 100 : INFINITY);
+	*high = fmin(
+		values[n - 1] + kernel, boxes->kpi->column->sort == SORT_SHARE ? boxes->kpi->quantity.scale : INFINITY);
 	return true;
 }
 

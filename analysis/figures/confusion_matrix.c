@@ -22,7 +22,8 @@ struct matrices {
 	const struct table_schema *schema;
 	size_t columns[COLUMNS];
 	struct name_index classes;
-	struct axis names; /* of the classes, for both axes */
+	struct axis names;  /* of the classes, for both axes */
+	const char **whole; /* the same without an ellipsis */
 	struct layout layout;
 	struct shown_kpi *cells[CLASSES_SHOWN][CLASSES_SHOWN], *macro_f1;
 	double *fingerprints; /* by run: they differ if the matrices do */
@@ -54,7 +55,7 @@ static void find_classes(struct matrices *all, const struct frame *frame)
 	}
 	sort_stable(seen.names, seen.n, sizeof(*seen.names), classes_order);
 	all->names = (struct axis){.n = seen.n, .names = arena_array(&all->arena, char *, seen.n)};
-	const char **whole = arena_array(&all->arena, const char *, seen.n);
+	const char **whole = all->whole = arena_array(&all->arena, const char *, seen.n);
 	for (size_t c = 0; c < seen.n; c++) {
 		const char *given = given_name(frame->given, seen.names[c]);
 		name_index_add(&all->classes, seen.names[c], &all->arena);
@@ -116,6 +117,8 @@ static void draw_matrix(const struct matrices *all, struct plot *plot, size_t gr
 		plot->script);
 	for (size_t truth = 0; truth < n; truth++) {
 		gnuplot_text(plot->script, all->names.names[truth], GNUPLOT_FORMAT);
+		script_name_place(plot, 'y', n - 1 - truth, all->names.names[truth]);
+		script_name_whole(plot, all->names.names[truth], all->whole[truth]);
 		fprintf(plot->script, " %zu%s", n - 1 - truth, truth + 1 < n ? ", " : ")\n");
 		for (size_t c = 0; c < n; c++) {
 			const double mean = layout_cell(&all->layout, &all->cells[truth][c]->pivot, place)->shown.mean;

@@ -85,6 +85,16 @@ struct shown_kpi *job_quantity(const struct figure_job *job, const struct column
 	return kpi;
 }
 
+struct quantity job_describe(const struct figure_job *job, const struct column *column, double largest)
+{
+	const struct figures_request *request = job->request;
+	const bool is_along_x = job->kind == &figure_latency_cdf || job->kind == &figure_survival;
+	const char *label = is_along_x ? request->x_label : request->y_label;
+	struct quantity quantity = frame_quantity(job->frame, column, largest);
+	quantity_follow(&quantity, job->kind == &figure_heat ? request->title : label);
+	return quantity;
+}
+
 struct shown_kpi *job_kpi(const struct figure_job *job, const char *name)
 {
 	struct shown_kpi *kpi = job_quantity(job, frame_column(job->frame, name));
@@ -99,7 +109,7 @@ struct shown_kpi *job_kpi(const struct figure_job *job, const char *name)
 	if (largest < 0) {
 		return NULL;
 	}
-	kpi->quantity = frame_quantity(job->frame, kpi->column, largest);
+	kpi->quantity = job_describe(job, kpi->column, largest);
 	return kpi;
 }
 

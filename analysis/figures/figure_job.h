@@ -38,6 +38,8 @@ enum figure_outcome job_refuse_table(struct results_error *error, const char *wh
  * Otherwise fills `error`. */
 bool job_fits(const struct figure_job *job, const struct layout *layout, bool bars, struct results_error *error);
 
+/* Describes a column, in the unit that the user's label for the figure's values states. */
+struct quantity job_describe(const struct figure_job *job, const struct column *column, double largest);
 /* Reads a KPI, which lives until job_finish. NULL: no run has a finite value. */
 struct shown_kpi *job_kpi(const struct figure_job *job, const char *name);
 /* Makes a quantity of the figure's own, whose values are NaN and whose scale is 1. `column` must outlive it. */

@@ -105,6 +105,9 @@ struct plot {
 	FILE *script, *data; /* for these files */
 	char *commands;      /* of `script`, until plot_end has checked their characters */
 	size_t n_command_bytes;
+	FILE *names; /* for the script's last comments */
+	char *name_comments;
+	size_t n_name_bytes;
 	size_t n_blocks, n_panels;
 	double width, height, panel_width, left, step, top;
 	double panel_left, panel_top;     /* of the last panel */
@@ -116,7 +119,8 @@ struct plot {
 	double tic_pt, label_pt; /* room for a line of a name along x, and of the axis's label */
 	const char *y_label;     /* of the last panel */
 	bool several_y;          /* panels have different ones */
-	bool has_x_label;
+	const char *x_label;     /* the same along x */
+	bool several_x;
 	bool wrong_x_range, wrong_y_range;  /* the user's ranges do not fit these axes */
 	struct figure_range x_data, y_data; /* of all panels */
 	char x_unit[24], y_unit[24];        /* of the last panel; "": none */
@@ -152,6 +156,16 @@ size_t plot_block(struct plot *plot, const char *comment);
 void plot_panel(struct plot *plot, struct panel *panel);
 /* Closes the files and runs gnuplot. Call it once after each successful plot_begin. */
 bool plot_end(struct plot *plot, struct results_error *error);
+
+/* These write the first and the last lines of the script, for plot_begin, plot_panel and plot_end. */
+void script_write_head(struct plot *plot);
+void script_begin_names(struct plot *plot);
+void script_write_names(struct plot *plot);
+/* Records the name of a place along `x` or `y` in the last panel. plot_panel records those of `page.x`. */
+void script_name_place(struct plot *plot, char axis, size_t place, const char *name);
+void script_name_x(struct plot *plot, const struct axis *x);
+/* Records the whole name behind one with an ellipsis. plot_end records those of the swept values. */
+void script_name_whole(struct plot *plot, const char *shown, const char *whole);
 
 /* Writes a label at a point of the page, with gnuplot's options `how`. */
 void plot_label(struct plot *plot, double x, double y, const char *text, const char *how);

@@ -14,6 +14,7 @@ struct bars {
 	struct layout layout;      /* its colours name the panels */
 	size_t order[FACTORS_MAX]; /* of the keys in all panels: by the sum of their shares */
 	char names[FACTORS_MAX][4 * NAME_CHARACTERS + 4];
+	const char *whole[FACTORS_MAX];
 	double largest; /* in per cent */
 };
 
@@ -49,6 +50,7 @@ static void draw_panel(const struct bars *bars, size_t part, bool with_names, st
 		fputs(i > 0 ? ", " : "", plot->script);
 		gnuplot_text(plot->script, with_names ? bars->names[bars->order[i]] : "", GNUPLOT_FORMAT);
 		fprintf(plot->script, " %zu", n - 1 - i);
+		script_name_place(plot, 'y', n - 1 - i, bars->whole[bars->order[i]]);
 	}
 	const struct axis *settings = &bars->layout.axes[AXIS_COLOUR];
 	size_t style = plot_style(settings->styles[settings->of_row[bars->influence.grouping.part_row[part]]]);
@@ -92,8 +94,8 @@ static enum figure_outcome draw_bars(
 	char title[200], caption[CAPTION_MAX];
 	double longest = 0;
 	for (size_t key = 0; key < influence->n_keys; key++) {
-		text_clean(bars->names[key], sizeof(bars->names[key]), job_key_label(job, influence->keys[key], false),
-			NAME_CHARACTERS);
+		bars->whole[key] = job_key_label(job, influence->keys[key], false);
+		text_clean(bars->names[key], sizeof(bars->names[key]), bars->whole[key], NAME_CHARACTERS);
 		longest = fmax(longest, text_pt(bars->names[key], 8));
 	}
 	order_keys(bars);

@@ -105,14 +105,19 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 	for (size_t i = 0; i < x->n; i++) {
 		parts->largest = fmax(parts->largest, mean_of(parts->latencies, i));
 	}
-	struct quantity latency = quantity_describe(&latency_column, parts->largest);
+	struct quantity latency = job_describe(job, &latency_column, parts->largest);
 	char title[400], caption[CAPTION_MAX] = "The parts lie along the critical path of each item.";
 	layout_title(&parts->layout, "composition of the latency", title, sizeof(title));
 	layout_describe(&parts->layout, caption, sizeof(caption));
 	layout_describe_runs(&parts->layout, false, caption, sizeof(caption));
 	const char *x_label = x->n_factors > 1 ? NULL : layout_x_label(&parts->layout);
-	struct page page = {
-		.title = title, .caption = caption, .wide = x->n > 6, .panel_pt = 150, .x_label = x_label, .x = x};
+	struct page page = {.title = title,
+		.caption = caption,
+		.wide = x->n > 6,
+		.panel_pt = 150,
+		.x_label = x_label,
+		.y_label = latency.axis,
+		.x = x};
 	for (size_t p = parts->n; p-- > 0;) { /* in the order of the stack, which also holds in a grey print */
 		if (parts->seen[p]) {
 			page.legend[page.n_legend++] = (struct legend_item){LEGEND_AREA, p, explained(parts->names[p])};
@@ -152,7 +157,7 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 		if (numbers) {
 			fprintf(plot.script,
 				"%s'' index %zu using 1:(($2+$3)/2):($3-$2 > %.6g ? shown($3-$2) : '') with labels tc rgb ink(%zu) font font_note",
-				comma, block, parts->largest * latency.scale * NUMBER_PT / page.panel_pt, plot_style(p));
+				comma, block, parts->largest * latency.scale * NUMBER_PT / plot.page.panel_pt, plot_style(p));
 		}
 	}
 	if (numbers && comma[0] == ',') { /* the last part ends at the sum */

@@ -153,11 +153,11 @@ static enum figure_outcome draw_curves(struct cdf *cdf, bool log_x, struct resul
 	for (size_t c = 0; c < curves->n_curves; c++) {
 		medians[c] = make_points(cdf, &curves->all[c]);
 	}
-	const struct quantity quantity = frame_quantity(curves->job->frame, &latency_column, cdf->largest);
+	const struct quantity quantity = job_describe(curves->job, &latency_column, cdf->largest);
 	for (size_t c = 0; c < curves->n_curves; c++) {
 		char digits[32];
 		if (!isnan(medians[c])) {
-			snprintf(curves->all[c].note, sizeof(curves->all[c].note), "%.20s %.4s",
+			snprintf(curves->all[c].note, sizeof(curves->all[c].note), "%.20s %.12s",
 				digits_words(medians[c] * quantity.scale, digits), quantity.unit);
 		}
 	}

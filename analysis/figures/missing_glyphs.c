@@ -4,6 +4,7 @@
 #include "base/cleanup.h"
 #include "base/memory.h"
 #include "base/system.h"
+#include "tables/headings.h"
 
 #include <assert.h>
 #include <stdint.h>
@@ -40,17 +41,60 @@ static bool write_to(const void *descriptor)
 	return dup2(*(const int *)descriptor, STDOUT_FILENO) >= 0;
 }
 
+/* Starts a program of fontconfig. The caller reads its output, and then calls end_program. */
+static FILE *start_program(const char *const *arguments, pid_t *process)
+{
+	int ends[2];
+	if (!system_pipe(ends)) {
+		return NULL;
+	}
+	*process = child_start(&(struct child_program){arguments, ".", false, write_to, &ends[1]});
+	close(ends[1]);
+	return must(fdopen(ends[0], "r"));
+}
+
+static void end_program(FILE *in, pid_t process)
+{
+	fclose(in);
+	if (process >= 0) {
+		cleanup_end_group(process);
+	}
+}
+
+void say_missing_font(const char *font, FILE *log)
+{
+	if (font == NULL || cell_is_one_of(font, "serif|sans|sans-serif|monospace")) {
+		return;
+	}
+	char pattern[100], found[200];
+	snprintf(pattern, sizeof(pattern), ":family=%s", font);
+	pid_t process;
+	FILE *in = start_program((const char *const[]){"fc-match", "--format", "%{family}", pattern, NULL}, &process);
+	if (in == NULL) {
+		return;
+	}
+	if (fgets(found, sizeof(found), in) != NULL) {
+		for (char *comma = found; (comma = strchr(comma, ',')) != NULL;) { /* a family may have several names */
+			*comma = '|';
+		}
+		if (!cell_is_one_of(font, found)) {
+			fprintf(log,
+				"Note: the font `%s` is not installed, so PNG and PDF use `%.*s`; `fc-list : family` lists all fonts.\n",
+				font, (int)strcspn(found, "|"), found);
+		}
+	}
+	end_program(in, process);
+}
+
 /* Marks the characters of all fonts, which `fc-list` prints as ranges such as "20-7e a0". False: it has printed none. */
 static bool read_installed(bool *installed)
 {
 	static const char *const arguments[] = {"fc-list", "--format", "%{charset}\n", NULL};
-	int ends[2];
-	if (!system_pipe(ends)) {
+	pid_t process;
+	FILE *in = start_program(arguments, &process);
+	if (in == NULL) {
 		return false;
 	}
-	const pid_t process = child_start(&(struct child_program){arguments, ".", false, write_to, &ends[1]});
-	close(ends[1]);
-	FILE *in = must(fdopen(ends[0], "r"));
 	bool any = false;
 	for (char range[32]; fscanf(in, "%31s", range) == 1; any = true) {
 		char *end;
@@ -59,10 +103,7 @@ static bool read_installed(bool *installed)
 			memset(installed + first, true, last - first + 1);
 		}
 	}
-	fclose(in);
-	if (process >= 0) {
-		cleanup_end_group(process);
-	}
+	end_program(in, process);
 	return any;
 }
 

@@ -10,5 +10,7 @@
  * format is not SVG, the copy draws a question mark for a missing character. Returns whether there is one. Asks `fc-list` if
  * the commands have a character that common fonts lack, and assumes that nothing is missing if this fails. */
 bool write_without_missing_glyphs(const char *commands, FILE *out);
+/* Notes a family that is not installed. `font` may be NULL. */
+void say_missing_font(const char *font, FILE *log);
 
 #endif

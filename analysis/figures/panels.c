@@ -78,7 +78,9 @@ static bool open_runs(struct own_panel *panel, const struct figure_job *job, str
 		return false;
 	}
 	palette_place(&panel->frame, request->colours);
-	return job->frame->given == NULL || frame_rename(&panel->frame, job->frame->given, error);
+	good = job->frame->given == NULL || frame_rename(&panel->frame, job->frame->given, error);
+	frame_follow_label(&panel->frame, request->x_label);
+	return good;
 }
 
 static bool read_kpis(struct own_panel *panel, const struct figure_job *job, struct results_error *error)
@@ -95,6 +97,9 @@ static bool read_kpis(struct own_panel *panel, const struct figure_job *job, str
 			job_refuse_kpi(name, error);
 			return false;
 		}
+	}
+	if (panel->x_is_kpi) {
+		quantity_follow(&panel->kpis[panel->n_kpis - 1]->quantity, job->request->x_label);
 	}
 	const struct quantity *first = &panel->kpis[0]->quantity, *last = &panel->kpis[stated->kpis.n - 1]->quantity;
 	if (strcmp(first->unit, last->unit) != 0 || first->scale != last->scale) {
@@ -304,6 +309,15 @@ static void widen(struct figure_range *range, const struct interval *value, bool
 	range->high = fmax(range->high, fmax(value->high, value->mean));
 }
 
+/* The unit that an axis would have without the user's labels and names; "": it has that unit. */
+static const char *usual_unit(const struct own_panel *panel, bool along_y)
+{
+	if (along_y || panel->x_is_kpi) {
+		return panel->kpis[along_y ? 0 : panel->n_kpis - 1]->quantity.usual;
+	}
+	return panel->frame.factors[panel->layout.axes[AXIS_X].factors[0]].usual;
+}
+
 /* Reads `bound`, and widens the axes for a bound with a number. Returns why it cannot be drawn, or NULL. */
 static const char *read_bound(struct own_panel *panel, struct figure_range *x, struct figure_range *y)
 {
@@ -322,9 +336,11 @@ static const char *read_bound(struct own_panel *panel, struct figure_range *x, s
 	struct figure_mark mark;
 	struct figure_range at = {NAN, NAN, ""};
 	text_append(written, sizeof(written), "%s", sign);
+	const char *implied = "";
 	if (figure_mark_parse(written, &mark)) {
+		implied = mark.unit[0] == '\0' ? usual_unit(panel, along_y) : "";
 		at.low = mark.at;
-		memcpy(at.unit, mark.unit, sizeof(at.unit));
+		snprintf(at.unit, sizeof(at.unit), "%s", mark.unit[0] == '\0' ? implied : mark.unit);
 		at = range_on_axis(&at, along_y ? panel->y_label : panel->x_label);
 	}
 	if (isnan(at.low) || (!along_y && panel->x_is_named) ||
@@ -334,8 +350,12 @@ static const char *read_bound(struct own_panel *panel, struct figure_range *x, s
 	widen(along_y ? y : x, &(struct interval){1, at.low, NAN, NAN}, false);
 	panel->bounds = (struct bounds){.list = {{.at = at.low, .along_y = along_y}}, .n = 1};
 	const bool is_named = strcspn(text, " =") > 1 || strchr("xy", text[0]) == NULL;
-	text_clean(panel->bounds.list[0].label, sizeof(panel->bounds.list[0].label),
-		is_named ? text : sign + strspn(sign, "= "), LEVEL_NAMED);
+	char label[2 * PANEL_TEXT] = "";
+	text_append(label, sizeof(label), "%s", is_named ? text : sign + strspn(sign, "= "));
+	if (implied[0] != '\0') {
+		text_append(label, sizeof(label), " (%s)", implied);
+	}
+	text_clean(panel->bounds.list[0].label, sizeof(panel->bounds.list[0].label), label, LEVEL_NAMED);
 	return NULL;
 }
 
@@ -401,9 +421,13 @@ static void fit_page(struct panels *panels, const struct figures_request *reques
 	for (const struct own_panel *panel = panels->list; panel < panels->list + panels->n; panel++) {
 		page_fit_label(page, panel->y_label);
 	}
-	for (struct own_panel *panel = panels->list; panel < panels->list + panels->n; panel++) {
+	for (size_t i = 0; i < 2 * panels->n; i++) {
+		struct own_panel *panel = &panels->list[i % panels->n];
 		struct page own = *page;
 		own.x = names_along_x(panel);
+		if (i >= panels->n) { /* the first round has chosen the right margin, which may give a label another line */
+			own.right_pt += plot_right_pt(page) - plot_right_pt(&own);
+		}
 		own.x_label = panel->x_label;
 		own.panel_pt = PANEL_LOW_PT; /* labels along y then take the most room */
 		plot_measure(&plot, request, &own);
@@ -412,6 +436,7 @@ static void fit_page(struct panels *panels, const struct figures_request *reques
 			most_pt = plot.tic_room;
 			page->x = own.x;
 			page->x_label = own.x_label;
+			page->right_pt = own.right_pt;
 		}
 	}
 	struct page narrowest = *page;

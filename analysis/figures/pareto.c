@@ -220,6 +220,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	if (!choose_rate(&pareto, error)) {
 		return FIGURE_NOTHING;
 	}
+	quantity_follow(&kpis[1]->quantity, job->request->x_label);
 	pareto.items = strcmp(throughput, "throughput_per_s") == 0 ? job_kpi(job, "items") : NULL;
 	pareto.means = job_kpi(job, "latency_mean_s");
 	return curves_place(job->curves, 1, error) ? draw_curves(&pareto, job->request->logarithmic, error)

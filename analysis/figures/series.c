@@ -62,7 +62,7 @@ static size_t choose(struct series *series, const char *const *columns)
 			const struct column *column = &schema->columns[schema_find(schema, columns[1 + k])];
 			series->value[series->n_kpis] = k;
 			series->is_step[series->n_kpis] = cell_is_one_of(column->name, OF_WHOLE_WINDOWS);
-			series->quantities[series->n_kpis++] = frame_quantity(curves->job->frame, column, largest);
+			series->quantities[series->n_kpis++] = job_describe(curves->job, column, largest);
 		}
 	}
 	return series->n_kpis;

@@ -30,6 +30,7 @@ struct bar {
 	double value, rank;
 	size_t row;
 	char name[4 * NAME_CHARACTERS + 4];
+	const char *whole;
 };
 
 struct sources {
@@ -109,7 +110,7 @@ static void name_bars(struct sources *sources, struct given_names *given)
 	const char *whole[SHOWN_MAX];
 	for (size_t i = 0; i < sources->n_bars; i++) {
 		const char *own = name_of(sources, sources->bars[i].row);
-		whole[i] = given_name(given, own) != NULL ? given_name(given, own) : own;
+		sources->bars[i].whole = whole[i] = given_name(given, own) != NULL ? given_name(given, own) : own;
 	}
 	for (size_t i = 0; i < sources->n_bars; i++) {
 		char name[sizeof(sources->bars[i].name)];
@@ -154,6 +155,7 @@ static void draw_bars(const struct sources *sources, struct plot *plot)
 	fputs("unset grid\nset grid xtics back ls 22\nset ytics scale 0 (", plot->script);
 	for (size_t i = 0; i < n; i++) {
 		fprintf(plot->data, "%zu %.10g\n", n - 1 - i, sources->bars[i].value);
+		script_name_place(plot, 'y', n - 1 - i, sources->bars[i].whole);
 		fputs(i > 0 ? ", " : "", plot->script);
 		gnuplot_text(plot->script, sources->bars[i].name, GNUPLOT_FORMAT);
 		fprintf(plot->script, " %zu", n - 1 - i);

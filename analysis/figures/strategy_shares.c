@@ -189,7 +189,7 @@ static enum figure_outcome draw_samples(struct shares *shares, struct results_er
 	}
 	size_t n_periods = curves->n / shares->n_strategies / curves->job->frame->n_rows;
 	shares->n_windows = (size_t)fmin(fmax((double)(n_periods / PERIODS_PER_WINDOW), WINDOWS_MIN), WINDOWS_MAX);
-	shares->error = frame_quantity(curves->job->frame, &schema->columns[schema_find(schema, "error")], largest);
+	shares->error = job_describe(curves->job, &schema->columns[schema_find(schema, "error")], largest);
 	return curves_place(curves, shares->n_strategies + 1, error) ? draw_curves(shares, error) : FIGURE_NOTHING;
 }
 

@@ -184,7 +184,7 @@ static void read_times(struct waiting *waiting, const struct shown_kpi *times, c
 		curves->n += !isnan(time);
 		longest = fmax(longest, time);
 	}
-	waiting->quantity = frame_quantity(frame, times->column, longest);
+	waiting->quantity = job_describe(waiting->curves->job, times->column, longest);
 }
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)

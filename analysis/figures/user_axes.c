@@ -1,6 +1,6 @@
 #include "user_axes.h"
 
-#include "results/where.h"
+#include "runs/stated_units.h"
 
 #include <math.h>
 #include <string.h>
@@ -26,10 +26,7 @@ static const char *unit_of(const char *label, char out[24])
 /* The size of the user's unit on an axis; NaN: it does not fit. */
 static double ratio(const char *written, const char *of_axis)
 {
-	if (written[0] == '\0') {
-		return 1;
-	}
-	return strcmp(written, "%") == 0 && strcmp(of_axis, "share") == 0 ? .01 : unit_ratio(written, of_axis);
+	return written[0] == '\0' ? 1 : stated_ratio(written, of_axis);
 }
 
 static struct figure_range in_unit(const struct figure_range *range, const char *unit)
@@ -99,7 +96,7 @@ static bool is_outside(const struct figure_range *asked, const char *unit, const
 }
 
 /* Is there a unit that does not fit its axis? Then fills `why`. */
-static bool refuse_unit(const struct plot *plot, char why[200])
+static bool refuse_unit(const struct plot *plot, char why[WHY_BYTES])
 {
 	const struct figures_request *request = plot->request;
 	const struct {
@@ -110,12 +107,40 @@ static bool refuse_unit(const struct plot *plot, char why[200])
 	for (size_t i = 0; i < 3; i++) {
 		const char *unit = asked[i].axis == 'x' ? plot->x_unit : plot->y_unit;
 		if (isnan(ratio(asked[i].unit, unit))) {
-			snprintf(why, 200, "%s: `%s` does not fit the %c axis, which %s%s", asked[i].option, asked[i].unit,
+			snprintf(why, WHY_BYTES, "%s: `%s` does not fit the %c axis, which %s%s", asked[i].option, asked[i].unit,
 				asked[i].axis, unit[0] == '\0' ? "has no unit: omit it" : "is in ", unit);
 			return true;
 		}
 	}
 	return false;
+}
+
+/* Does the label state another unit than the axis has? Figures have converted their numbers wherever they can. */
+static bool refuse_label(char axis, const char *label, const char *own, const char *unit, char why[WHY_BYTES])
+{
+	const struct stated_unit stated = stated_unit(label, unit);
+	if (stated.fit != UNIT_CONFLICTS && fabs(stated.scale - 1) < PLOT_EPSILON) {
+		return false;
+	}
+	snprintf(why, WHY_BYTES, "--%clabel says `%s`, but this axis shows `%.130s`, and cannot be converted: state `%s`",
+		axis, stated.unit, own, unit);
+	return true;
+}
+
+/* Says what an axis shows if its label may hide it. `is_chosen`: synod has chosen among several keys or KPIs. */
+static void note_label(const char *label, const char *own, const char *unit, bool is_chosen, FILE *log)
+{
+	if (label == NULL || strcmp(label, "none") == 0 || log == NULL) {
+		return;
+	}
+	const struct stated_unit stated = stated_unit(label, unit);
+	const bool mistakes_share = !isnan(stated_ratio(unit, "%")) && stated.fit != UNIT_FITS &&
+		(strcmp(unit, "%") == 0) != (strchr(label, '%') != NULL);
+	const bool is_told = unit[0] == '\0' && strlen(stated.unit) > 2 &&
+		strstr(own, stated.unit) != NULL; /* "bytes sent" */
+	if (is_chosen || mistakes_share || (stated.fit == UNIT_UNCHECKED && !is_told)) {
+		fprintf(log, "Note: the axis `%s` shows %s.\n", label, own);
+	}
 }
 
 void user_axes_note(const struct plot *plot)
@@ -124,6 +149,10 @@ void user_axes_note(const struct plot *plot)
 	const struct figure_range *const asked[] = {&request->x_range, &request->y_range};
 	const struct figure_range *const data[] = {&plot->x_data, &plot->y_data};
 	const char *const units[] = {plot->x_unit, plot->y_unit};
+	const bool states_unit = stated_unit(request->y_label, plot->y_unit).fit == UNIT_FITS;
+	note_label(request->x_label, plot->x_label, plot->x_unit, (request->chosen_axes & FIGURE_X) != 0, request->log);
+	note_label(request->y_label, plot->y_label, plot->y_unit, (request->chosen_axes & FIGURE_Y) != 0 && !states_unit,
+		request->log);
 	for (size_t i = 0; i < 2 && request->log != NULL; i++) {
 		if (asked[i]->unit[0] == '\0' && units[i][0] != '\0' && data[i]->high > 0 &&
 			asked[i]->high > FAR * data[i]->high) {
@@ -135,10 +164,10 @@ void user_axes_note(const struct plot *plot)
 	}
 }
 
-void user_axes_check(const struct plot *plot, char why[200])
+void user_axes_check(const struct plot *plot, char why[WHY_BYTES])
 {
 	const struct figures_request *request = plot->request;
-	bool no_x = request->x_label != NULL && !plot->has_x_label,
+	bool no_x = request->x_label != NULL && plot->x_label == NULL,
 		 no_y = request->y_label != NULL && plot->y_label == NULL;
 	const char *same = request->y_label != NULL ? "--ylabel"
 		: range_is_given(&request->y_range)     ? "--yrange"
@@ -151,23 +180,27 @@ void user_axes_check(const struct plot *plot, char why[200])
 	}
 	if (no_x || no_y) {
 		char axis = no_x ? 'x' : 'y';
-		snprintf(why, 200, "this figure has no label along %c: omit --%clabel", axis, axis);
+		snprintf(why, WHY_BYTES, "this figure has no label along %c: omit --%clabel", axis, axis);
 	} else if (plot->wrong_x_range || plot->wrong_y_range) {
 		char axis = plot->wrong_x_range ? 'x' : 'y';
-		snprintf(why, 200,
+		snprintf(why, WHY_BYTES,
 			"--%crange needs numbers along %c, and a range above 0 if the axis is logarithmic (`--log none`)", axis,
 			axis);
 	} else if (x_outside || is_outside(&request->y_range, plot->y_unit, &plot->y_data)) {
 		const struct figure_range *data = x_outside ? &plot->x_data : &plot->y_data;
 		const char *unit = x_outside ? plot->x_unit : plot->y_unit;
-		snprintf(why, 200, "--%crange: the figure has no values there, but only from %.4g to %.4g%s%s", "yx"[x_outside],
-			data -> low, data -> high, unit[0] != '\0' ? " " : "", unit);
+		snprintf(why, WHY_BYTES, "--%crange: the figure has no values there, but only from %.4g to %.4g%s%s",
+			"yx"[x_outside], data -> low, data -> high, unit[0] != '\0' ? " " : "", unit);
 	} else if (request->mark.axis != '\0' && !plot->marked) {
 		const struct figure_mark *mark = &request->mark;
-		snprintf(why, 200, "--mark: the %c axis has no numbers, or does not reach %g%s%s; --%crange extends it",
+		snprintf(why, WHY_BYTES, "--mark: the %c axis has no numbers, or does not reach %g%s%s; --%crange extends it",
 			mark->axis, mark->at, mark->unit[0] != '\0' ? " " : "", mark->unit, mark->axis);
 	} else if (same != NULL && plot->several_y) {
-		snprintf(why, 200, "%s would be the same for several KPIs: select one with --kpi%s", same,
+		snprintf(why, WHY_BYTES, "%s would be the same for several KPIs: select one with --kpi%s", same,
 			request->y_label != NULL ? ", or use --names" : "");
+	} else if (request->x_label != NULL && strcmp(request->x_label, "none") != 0 && plot->several_x) {
+		snprintf(why, WHY_BYTES, "--xlabel would be the same for several keys: use --names");
+	} else if (!refuse_label('x', request->x_label, plot->x_label, plot->x_unit, why)) {
+		refuse_label('y', request->y_label, plot->y_label, plot->y_unit, why);
 	}
 }

@@ -4,6 +4,8 @@
 
 #include "gnuplot_script.h"
 
+#define WHY_BYTES 400
+
 bool range_is_given(const struct figure_range *range);
 /* A range in the unit of an axis with this label, such as "latency (ms)". Its ends are NaN if the units do not fit. */
 struct figure_range range_on_axis(const struct figure_range *range, const char *label);
@@ -12,8 +14,8 @@ void user_axes_set_ranges(struct plot *plot, struct panel *panel);
 /* Draws the mark if the panel reaches it. */
 void user_axes_mark(struct plot *plot, const struct panel *panel);
 /* After the last panel: finds a request that does not fit the axes. `why` is empty if there is none. */
-void user_axes_check(const struct plot *plot, char why[200]);
-/* After the last panel: notes a range without a unit that is far larger than the data. */
+void user_axes_check(const struct plot *plot, char why[WHY_BYTES]);
+/* After the last panel: notes a range without a unit that is far larger than the data, and a label that may mislead. */
 void user_axes_note(const struct plot *plot);
 
 #endif

@@ -148,8 +148,14 @@ struct quantity frame_quantity(const struct frame *frame, const struct column *c
 {
 	struct column named = *column;
 	const char *name = given_name(frame->given, column->name);
-	named.label = name != NULL ? name : named.label;
-	return quantity_describe(&named, largest);
+	const struct stated_unit stated = stated_unit(name, quantity_describe(column, largest).unit);
+	named.label = name != NULL ? stated.bare : named.label;
+	struct quantity quantity = quantity_describe(&named, largest);
+	quantity_follow(&quantity, name);
+	if (stated.fit == UNIT_FITS) {
+		snprintf(quantity.axis, sizeof(quantity.axis), "%s (%s)", stated.bare, stated.unit);
+	}
+	return quantity;
 }
 
 size_t frame_kpis(const struct frame *frame, const char **names, size_t max)

@@ -20,6 +20,7 @@ struct quantity {
 	char name[LABEL_MAX];      /* "mean latency" */
 	char axis[LABEL_MAX + 32]; /* "mean latency (ms)" */
 	char unit[24];             /* "ms" */
+	char usual[24];            /* synod's own choice, if the user has stated another unit; otherwise "" */
 	double scale;              /* shown = stored * scale */
 	bool share;                /* in [0, 1], shown in per cent */
 	const char *of;            /* for a share: the KPI that counts the whole, or NULL */

@@ -1,6 +1,8 @@
 /* The units, the digits and the marks of the numbers in the table of `run`. */
 #include "summary/summary_runs.h"
 
+#include "analysis/paper_table.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -101,7 +103,14 @@ struct display summary_display(const struct summary *summary, size_t at)
 	} else if (unit_of_values[0] == '\0') {
 		fit_unit(summary, &display);
 	}
-	if (kpi->shown.heading == NULL || summary->chosen.n > 0 || summary->is_for_paper) {
+	const double stated = paper_kpi_scale(summary->cells->frame, kpi->name);
+	if (!isnan(stated)) { /* the user's name has a unit */
+		const double decimals = display.decimals - round(log10(stated / display.scale));
+		display.decimals = display.decimals < 0 ? display.decimals : (int)fmin(fmax(decimals, 0), DECIMALS_MAX);
+		display.is_percent = display.is_percent && stated == 100;
+		display.scale = stated;
+		snprintf(display.heading, sizeof(display.heading), "%s", summary_kpi_words(summary, at));
+	} else if (kpi->shown.heading == NULL || summary->chosen.n > 0 || summary->is_for_paper) {
 		spell_heading(summary, at, unit_of_values, &display);
 	}
 	return display;

@@ -13,9 +13,9 @@ FRAME = re.compile(r"^(synod: |--set .*?: (?=error: |note: )|--set .*?: )?(error
 FAILED = re.compile(r"^(\d+ of \d+ runs? failed) and \w+ excluded[^;]*; the first is run (\d+): (.*)", re.DOTALL)
 SWITCHES = ("allow-external beyond bootstrap csv first force full influence json latex narrow no-learning skip-unfit "
             "skipped steady survival theory unpaired words").split()
-VALUED = ("against as by colours faulty fit font for format from jobs kind kpi liars lies log mark module names node "
-          "note output pair point replication run runs seed set show title until where width without worst worst-over "
-          "x xlabel xrange y ylabel yrange").split()
+VALUED = ("against as by colours faulty fit font for format from height jobs kind kpi liars lies log mark module names "
+          "node note output pair point replication run runs seed set show title until where width without worst "
+          "worst-over x xlabel xrange y ylabel yrange").split()
 RENAMED = {"as": "names", "for": "for_", "from": "from_"}  # Python reserves these words
 # A value is a placeholder, a number, a name of a key or a KPI, or whatever ends a quotation.
 OPTION = re.compile(r"(?<![\w'\"=-])--([a-z][a-z-]*)(?![\w-])"

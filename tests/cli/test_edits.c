@@ -21,7 +21,7 @@ TEST(each_edit_survives_each_way_to_plot_again)
 		snprintf(command, sizeof(command),
 			"files='style.gp line.gp line.dat line.svg line.png line.pdf'; "
 			"for file in $files; do echo '# mine %zu' >>f/$file && cp f/$file $file.mine; done; (%s) >said 2>&1 && "
-			"for file in $files; do cmp $file.mine f/$file.%zu && grep -q \"saved as f/$file.%zu$\" said || exit; done && "
+			"for file in $files; do cmp $file.mine f/$file.%zu && grep -Eq \"saved as f/$file.%zu($|;)\" said || exit; done && "
 			"! grep -l 'mine' f/style.gp f/line.gp",
 			i, ways[i], i + 1, i + 1);
 		expect(command, 0, NULL);
@@ -40,7 +40,8 @@ TEST(a_folder_without_the_list_gets_copies_only_of_files_that_change)
 {
 	run_sweep();
 	expect(PLOT "-o f/a.svg && rm f/.synod-plot && " PLOT "-o f/a.svg && ls f | grep -c '[0-9]$'", 1, "0");
-	expect("rm f/.synod-plot && " PLOT "--kind box -o f/a.svg 2>&1", 0, "f/a.gp may have been edited");
+	expect("rm f/.synod-plot && " PLOT "--kind box -o f/a.svg 2>&1", 0,
+		"f/a.gp may have been edited, so it is saved as f/a.gp.1; its legend and axes fit only the earlier data");
 }
 
 TEST(a_copy_replaces_nothing)
