@@ -9,18 +9,29 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from .program import quietly, scratch_name, start
+from .messages import reworded
+from .program import note, quietly, scratch_name, start
 
 if TYPE_CHECKING:
     import pandas
 
 
-def tick_names(script: str, axis: str) -> dict[int, str]:
-    """The names along an axis of gnuplot's script, by their positions."""
-    lines = re.findall(rf"^set {axis}tics [^(\n]*\((['\"].*)\)$", script, re.MULTILINE)  # upper panels have no names
-    ticks = re.findall(r"""(?:'((?:[^']|'')*)'|"((?:[^"\\]|\\.)*)") (\d+)(?:, |$)""", max(lines, key=len, default=""))
-    return {int(at): plain.replace("''", "'") or re.sub(r"\\(.)", r"\1", escaped.replace("\\n", " "))
-            for plain, escaped, at in ticks}
+def place_names(script: str) -> dict[int, dict[str, dict[int, str]]]:
+    """The names along `x` and `y` in the script's last comments, by the first block of their panel and by place."""
+    panels: dict[int, dict[str, dict[int, str]]] = {}
+    for block, lines in re.findall(r"^# panel from block (\d+)\n((?:#  .*\n)*)", script, re.MULTILINE):
+        axes = panels[int(block)] = {}
+        for axis, place, name in re.findall(r"#  ([xy]) = (\d+): (.+)", lines):
+            axes.setdefault(axis, {})[int(place)] = name
+    return panels
+
+
+def unshortened(text: str, script: str) -> str:
+    """The text with the whole names in place of those that end or continue with an ellipsis."""
+    pairs = re.findall(r"^# shortened: (.*)\n# whole: (.*)$", script, re.MULTILINE) if "…" in text else []
+    for shown, whole in sorted(pairs, key=lambda pair: -len(pair[0])):
+        text = text.replace(shown, whole)
+    return text
 
 
 def block_frame(block: str) -> pandas.DataFrame:
@@ -28,8 +39,10 @@ def block_frame(block: str) -> pandas.DataFrame:
     import pandas
 
     comment, *lines = block.strip("\n").split("\n")
-    rows = [[float(cell) if re.fullmatch(r"[-+.\de]+|-?nan|-?inf", cell, re.IGNORECASE) else cell.strip('"')
+    rows = [[float(cell) if re.fullmatch(r"[-+.]*\d[-+.\de]*|-?nan|-?inf", cell, re.IGNORECASE) else cell.strip('"')
              for cell in re.findall(r'"[^"]*"|\S+', line)] for line in lines if line.strip()]
+    if len(lines) == 1 and re.fullmatch(r"0( NaN)+( 0| NaN)*", lines[0]) and "x, " in comment:
+        rows = []  # gnuplot needs a row in the block of a missing bar or box
     names, _, group = comment[2:].partition("; ") if ": " not in comment.partition("; ")[0] else (comment[2:], "", "")
     series, _, names = names.rpartition(": ")
     quantity, _, group = (series.partition(": ") if series else ("", "", group))
@@ -52,11 +65,14 @@ class Figure:
         folder = Path(scratch_name(""))
         folder.mkdir()
         try:
-            start([*words, f"--output={folder}/figure.svg"], given)
+            said = start([*words, f"--output={folder}/figure.svg"], given).text.replace(f"{folder}/figure.svg\n", "")
             self.svg, self._script, self._numbers = ((folder / f"figure.{ending}").read_text(encoding="utf-8")
                                                      for ending in ("svg", "gp", "dat"))
         finally:
             shutil.rmtree(folder)
+        if words[0] == "plot":  # an indented line continues a remark
+            for remark in filter(None, re.split(r"\n(?! )", said)):
+                note(reworded(remark.removeprefix("Note: ")))
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Writes the figure as PDF, PNG or SVG, by the ending of `path`."""
@@ -89,13 +105,21 @@ class Figure:
         """
         import pandas
 
-        frames = [block_frame(block) for block in self._numbers.split("\n\n\n") if block.strip()]
-        data = pandas.concat([frame for frame in frames if len(frame) > 0], ignore_index=True)
-        for axis, column in ("x", "x"), ("y", "y"), ("y", "place"):
-            names = tick_names(self._script, axis)
-            if any(names.values()) and list(names) == list(range(len(names))) and column in data:
-                data[f"{axis}_name"] = data[column].round().map(names)
-        return data
+        panels = place_names(self._script)
+        frames, axes = [], dict[str, dict[int, str]]()
+        for at, block in enumerate(self._numbers.split("\n\n\n")):
+            axes = panels.get(at, axes)
+            if not block.strip() or len(frame := block_frame(block)) == 0:
+                continue
+            frame["group"] = unshortened(frame["group"].iloc[0], self._script)
+            for column, (axis, names) in zip(frame.columns[2:], axes.items()):  # the places come first
+                whole = {place: unshortened(name, self._script) for place, name in names.items()}
+                frame[f"{axis}_name"] = frame[column].round().map(whole)
+            frames.append(frame)
+        data = pandas.concat(frames, ignore_index=True)
+        if "the number" in data:  # a heat map gives an unbounded cell the colour of its highest one
+            data.loc[data["the number"].astype(str).str.startswith("∞"), "worst mean"] = float("inf")
+        return data[sorted(data.columns, key=lambda column: column in ("x_name", "y_name"))]
 
     def _repr_svg_(self) -> str:
         """Without the XML declaration, which nbconvert refuses."""
