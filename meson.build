@@ -162,21 +162,23 @@ foreach folder, headers : public_headers
   install_data(headers, folder == 'protocols' ? 'protocols/planted.h' : [], install_dir: include_folder / 'synod' / folder)
 endforeach
 module_folders = ['synod', 'synod/protocols', 'synod/workloads', 'synod/attacks']
-# A wheel does not know where it will be installed.
-module_includes = []
-foreach folder : module_folders
-  module_includes += is_wheel ? '-I${pcfiledir}/../../include/' + folder : []
-endforeach
 # build/meson-uninstalled/ has the same for a checkout, where the headers lie in their own folders.
 checkout_includes = []
 foreach folder : ['base/include', 'tables/include', 'sim/include', 'results/plain', 'protocols/include', 'workloads/include',
   'attacks/include', 'cli', 'protocols', 'workloads', 'workloads/items', 'workloads/apps/common', 'workloads/aggregators', 'attacks']
   checkout_includes += '-I${srcdir}/' + folder
 endforeach
-import('pkgconfig').generate(name: 'synod', description: 'what modules of synod are built against',
-  subdirs: is_wheel ? [] : module_folders, install_dir: data_folder / 'pkgconfig', extra_cflags: '${flags}',
-  unescaped_variables: {'flags': ' '.join(module_includes + module_flags)},
-  unescaped_uninstalled_variables: {'flags': ' '.join(checkout_includes + module_flags)})
+# A wheel does not know where it will be installed, and that of Meson 1.0 would lack a generated description.
+if is_wheel
+  configure_file(input: 'cli/synod.pc.in', output: 'synod.pc', install_dir: data_folder / 'pkgconfig', configuration: {
+    'VERSION': meson.project_version(),
+    'FLAGS': '-I${prefix}/include/' + ' -I${prefix}/include/'.join(module_folders) + ' ' + ' '.join(module_flags)})
+else
+  import('pkgconfig').generate(name: 'synod', description: 'what modules of synod are built against',
+    subdirs: module_folders, install_dir: data_folder / 'pkgconfig', extra_cflags: '${flags}',
+    unescaped_variables: {'flags': ' '.join(module_flags)},
+    unescaped_uninstalled_variables: {'flags': ' '.join(checkout_includes + module_flags)})
+endif
 exported = cc.get_supported_link_arguments('-Wl,--exclude-libs,libhdf5.a', '-Wl,--exclude-libs,libexact_lua.a')
 
 # The program is build/synod; cli/ only lists what it is made of.

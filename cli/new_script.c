@@ -48,12 +48,13 @@ static bool find_package(char folder[PATH_MAX])
 			return true;
 		}
 	}
+	folder[0] = '\0';
 	return false;
 }
 
 void new_print_compiler(void)
 {
-	char folder[PATH_MAX] = "";
+	char folder[PATH_MAX];
 	const char *chosen = getenv("PKG_CONFIG_PATH");
 	const bool names_folder = find_package(folder) &&
 		strcmp(folder, chosen == NULL ? "/usr/share/pkgconfig" : chosen) != 0;
