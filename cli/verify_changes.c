@@ -6,6 +6,7 @@
 #include "command.h"
 
 #include <inttypes.h>
+#include <ctype.h>
 #include <stdlib.h>
 
 #define NAMES_SHOWN 3
@@ -31,6 +32,12 @@ bool tolerance_read(const char *text, struct diff_rules *rules)
 		const char *second = end + 1;
 		rules->absolute = strtod(second, &end);
 		is_good = end != second && rules->absolute >= 0 && isfinite(rules->absolute);
+		if (second[0] == '0' && isdigit((unsigned char)second[1])) {
+			complain(
+				"--tolerance '%s' seems to have a decimal comma: write a point, since a comma separates REL and ABS",
+				excerpt(text).text);
+			return false;
+		}
 	}
 	if (!is_good || *end != '\0') {
 		complain("--tolerance takes REL or REL,ABS with 0 <= REL < 1 and 0 <= ABS, such as 1e-9,1e-12, got '%s'",
@@ -387,7 +394,7 @@ static void print_kpis(const struct changes *changes)
 	const struct diff *diff = &changes->diff;
 	if (changes->chance.n_tests > 0) {
 		printf(
-			"%zu of %zu means differ by more than chance explains (Welch, Holm, 5 %%). Small changes can go unnoticed.\n",
+			"%zu of %zu means differ by more than chance explains (Welch, Holm, 5 %%). With few runs, even large changes can go unnoticed.\n",
 			changes->chance.n_beyond, changes->chance.n_tests);
 	} else if (diff->has_other_seeds && diff->n_kpis > 0) {
 		printf("The seeds differ, and a test against chance needs %d replications.\n", CHANCE_RUNS_MIN);

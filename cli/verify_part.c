@@ -43,7 +43,10 @@ int choose_runs(struct results_file *file, const struct option_values *where, si
 	const size_t step = spread_step(n_points);
 	for (size_t at = 0; chosen->n < n_max && chosen->n < (size_t)n_rows; at = (at + step) % n_points) {
 		if (points[at].next < points[at].end) {
-			chosen->numbers[chosen->n++] = block_get(runs, schema, *points[at].next++, 0).integer;
+			/* Late runs may have met another version of a program than early ones. */
+			const size_t row = (chosen->n % n_points + chosen->n / n_points) % 2 == 0 ? *points[at].next++
+																					  : *--points[at].end;
+			chosen->numbers[chosen->n++] = block_get(runs, schema, row, 0).integer;
 		}
 	}
 	sort_stable(chosen->numbers, chosen->n, sizeof(*chosen->numbers), order_integers);
