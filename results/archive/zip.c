@@ -252,6 +252,7 @@ static bool unpack_data(struct source *source, int fd)
 		if (source->n_left < 0) {
 			return refuse(source, "the archive is not unpacked, since it would expand to over 100 times its size");
 		}
+		errno = ENOSPC; /* a short write sets no error */
 		if (write(fd, bytes, (size_t)n) != n) {
 			return refuse(source, strerror(errno));
 		}
