@@ -1,7 +1,7 @@
 # `git archive`, and so `meson dist`, writes the commit into this file.
 commit = fs.read('commit.txt').strip()
 if commit.startswith('$')
-  version_h = vcs_tag(command: ['git', 'describe', '--always', '--exclude=*', '--dirty', '--abbrev=12'],
+  version_h = vcs_tag(command: ['sh', meson.current_source_dir() / 'source_name.sh'],
     input: 'version.h.in', output: 'version.h', fallback: 'unknown', replace_string: '@SOURCE@')
 else
   version_h = configure_file(input: 'version.h.in', output: 'version.h', configuration: {'SOURCE': commit.substring(0, 12)})
