@@ -1,15 +1,20 @@
 /* `synod merge`: combines the shards of a sweep into the same result file as one run of the whole sweep. */
 #include "base/memory.h"
 #include "command.h"
+#include "earlier_runs.h"
+#include "module_notes.h"
 
 #include "studies/extend.h"
 #include "studies/run_all.h"
 #include "results/diff.h"
 #include "results/output.h"
+#include "results/same_runs.h"
 #include "results/show.h"
+#include "scenarios/as_data.h"
 #include "scenarios/scenario.h"
 #include "sweep_notes.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -37,6 +42,7 @@ struct merge {
 	int *holder;                 /* by run: the number of its shard, from 1, or 0 */
 	struct stopping_rule *until; /* NULL: every point has all its replications */
 	char shards[512];            /* "0/3, 2/3" */
+	struct note_list warnings;   /* of the shards, which no row implies */
 };
 
 static bool same(const char *a, const char *b)
@@ -55,7 +61,8 @@ static bool fits(const struct merge *merge, const char *path, const struct resul
 		what = diff_other_scenario(header, first, scenario);
 	}
 	int n;
-	const char *changed = inputs_changed(first->inputs, header->inputs, &n);
+	/* A script that only one shard lists replaces a shipped library. A program may create the other files itself. */
+	const char *changed = inputs_differ(first->inputs, header->inputs, ".lua", &n);
 	if (what != NULL) {
 		complain("%s is from %s than %s: nothing was merged", path, what, merge->paths[0]);
 	} else if (changed != NULL) {
@@ -63,6 +70,21 @@ static bool fits(const struct merge *merge, const char *path, const struct resul
 			"%.*s has changed between the runs of %s and %s: nothing was merged", n, changed, merge->paths[0], path);
 	}
 	return what == NULL && changed == NULL;
+}
+
+static void keep_warnings(struct note_list *warnings, const struct results_header *header)
+{
+	module_notes_keep(header);
+	struct note_list notes = {0};
+	if (header->notes != NULL) {
+		note_list_read_lines(&notes, header->notes, header->note_records);
+	}
+	for (size_t i = 0; i < notes.n; i++) {
+		if (words_have(notes.all[i].record, "changed-program")) {
+			note_list_add(warnings, notes.all[i].record, notes.all[i].text);
+		}
+	}
+	note_list_finish(&notes);
 }
 
 /* Records the runs of a shard. */
@@ -90,6 +112,7 @@ static bool take_stock(struct merge *merge, int shard, struct results_file *file
 	if (merge->until != NULL) {
 		stopping_rule_read(merge->until, schema, runs);
 	}
+	keep_warnings(&merge->warnings, results_header(file));
 	const char *part = results_header(file)->shard;
 	size_t length = strlen(merge->shards);
 	snprintf(merge->shards + length, sizeof(merge->shards) - length, "%s%s", length > 0 ? ", " : "",
@@ -119,6 +142,63 @@ static void take_schemas(struct merge *merge)
 	}
 }
 
+struct setting_check {
+	const struct point_settings *stored;
+	size_t point;
+	bool is_equal;
+};
+
+static void check_setting(void *context, const char *key, const char *value)
+{
+	struct setting_check *check = context;
+	const char *stored = settings_get(check->stored, check->point, key);
+	check->is_equal &= stored[0] == '\0' || same(stored, value);
+}
+
+static bool has_stored_settings(const struct scenario_file *file, const struct point_settings *stored)
+{
+	const char *n_points = settings_get(stored, 0, "summary.points");
+	struct setting_check check = {
+		stored, 0, n_points[0] == '\0' || strtoull(n_points, NULL, 10) == scenario_n_points(file)};
+	for (char identity[33]; check.is_equal && check.point < scenario_n_points(file); check.point++) {
+		scenario_visit_point(file, check.point, &(struct setting_visitor){check_setting, &check}, identity);
+	}
+	return check.is_equal;
+}
+
+/* The rows need no scenario, but the notes on the whole sweep do. It counts only if it has the settings that the shards store.
+ * These include their table of points, unless its lists are too long for a scenario. */
+static bool read_sweep(struct merge *merge)
+{
+	const struct point_settings *stored = results_settings(merge->first);
+	const char *text = merge->header.scenario, *lists = settings_get(stored, 0, ZIPPED_KEY);
+	char *set = memory_zeroed(strlen("zip=") + strlen(lists) + 1, 1);
+	sprintf(set, "zip=%s", lists);
+	for (size_t n_sets = lists[0] != '\0' ? 2 : 1; merge->file == NULL && n_sets-- > 0;) {
+		struct diagnostics *diagnostics = diagnostics_create();
+		merge->file = scenario_parse(
+			text, strlen(text), merge->paths[0], ".", (const char *[]){set}, n_sets, diagnostics);
+		if (merge->file == NULL && n_sets == 0) {
+			diagnostics_print(diagnostics, stderr);
+			tell_of_modules(merge->paths[0], &merge->header);
+		}
+		diagnostics_destroy(diagnostics);
+	}
+	free(set);
+	int n;
+	const char *changed = merge->file == NULL ? NULL
+											  : inputs_changed(merge->header.inputs, scenario_inputs(merge->file), &n);
+	if (changed != NULL && !has_stored_settings(merge->file, stored)) {
+		complain(
+			"%.*s has changed since the runs of %s, and gives their scenario other settings: restore it, or run the "
+			"scenario with --reuse for each shard",
+			n, changed, merge->paths[0]);
+		scenario_close(merge->file);
+		merge->file = NULL;
+	}
+	return merge->file != NULL;
+}
+
 /* Reads the sweep of the first shard. */
 static bool begin(struct merge *merge)
 {
@@ -130,15 +210,7 @@ static bool begin(struct merge *merge)
 	}
 	merge->header = *results_header(merge->first);
 	merge->header.notes = merge->header.note_records = NULL; /* they are about one shard */
-	struct diagnostics *diagnostics = diagnostics_create();
-	const char *text = merge->header.scenario;
-	merge->file = scenario_parse(text, strlen(text), merge->paths[0], ".", NULL, 0, diagnostics);
-	if (merge->file == NULL) {
-		diagnostics_print(diagnostics, stderr);
-		tell_of_modules(merge->paths[0], &merge->header);
-	}
-	diagnostics_destroy(diagnostics);
-	if (merge->file == NULL) {
+	if (!read_sweep(merge)) {
 		return false;
 	}
 	merge->n_runs = shard_count((struct shard){0}, merge->file);
@@ -199,17 +271,22 @@ static uint64_t tell_missing(const struct merge *merge)
 
 static bool copy_all(const struct merge *merge, struct journal *journal, struct results_error *error)
 {
+	const struct wanted_sweep sweep = {.file = merge->file, .schemas = &merge->schemas};
 	for (int i = 0; i < merge->n_paths; i++) {
-		struct extension *shard = extension_open(merge->paths[i], ".", merge->file, &merge->schemas);
-		int64_t n = shard == NULL ? -1 : extension_copy(shard, journal, true, error);
+		struct extension *shard = extension_open(merge->paths[i], &sweep, error);
+		bool good = shard != NULL && extension_copy(shard, journal, error) >= 0;
+		if (good && extension_fit(shard)->n_fitting < extension_fit(shard)->n_runs) {
+			snprintf(error->text, sizeof(error->text), "cannot merge %.200s: %s", merge->paths[i],
+				extension_fit(shard)->cause);
+			good = false;
+		}
 		extension_close(shard);
-		if (n < 0) {
-			if (error->text[0] == '\0') {
-				snprintf(error->text, sizeof(error->text),
-					"the tables in %.400s differ from those that its scenario specifies", merge->paths[i]);
-			}
+		if (!good) {
 			return false;
 		}
+	}
+	for (uint64_t run = 0; run < merge->n_runs; run++) {
+		assert(merge->holder[run] == 0 || journal_holds(journal, run));
 	}
 	return true;
 }
@@ -227,6 +304,9 @@ static bool add_notes(
 	const bool is_read = journal_visit(journal, read_run, summary, error);
 	if (is_read) {
 		*notes = sweep_notes(&(struct sweep_runs){merge->file, summary, merge->until}, &merge->header);
+	}
+	for (size_t i = 0; i < merge->warnings.n; i++) {
+		note_list_add(notes, merge->warnings.all[i].record, merge->warnings.all[i].text);
 	}
 	summary_destroy(summary);
 	return is_read && (merge->header.settings == NULL || store_notes(journal, notes, error));
@@ -270,6 +350,7 @@ static int write_result(struct merge *merge, bool force, bool partial)
 	printf("results: %s, %llu of %llu runs\n", merge->output, (unsigned long long)n,
 		(unsigned long long)(merge->until == NULL ? merge->n_runs : stopping_rule_n_runs(merge->until)));
 	print_wrapped_notes(&notes, stdout);
+	note_unchecked_files(merge->file);
 	return EXIT_DONE;
 }
 
@@ -347,6 +428,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	}
 	stopping_rule_destroy(merge.until);
 	results_close(merge.first);
+	note_list_finish(&merge.warnings);
 	free(merge.holder);
 	return status;
 }

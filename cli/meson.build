@@ -43,6 +43,7 @@ cli_sources = files(
   'complete.c',
   'cite.c',
   'diff.c',
+  'earlier_runs.c',
   'effect.c',
   'effect_of_defaults.c',
   'eval.c', 'file_versions.c',

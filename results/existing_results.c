@@ -1,7 +1,9 @@
 /* Examines existing files under the name of a new result. */
 #include "h5_errors.h"
 #include "atomic_file.h"
+#include "base/note_list.h"
 #include "results/diff.h"
+#include "results/same_runs.h"
 #include "seal.h"
 
 #include <fcntl.h>
@@ -9,6 +11,8 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#define CAUSE_BYTES 256
 
 bool results_begun(const char *path)
 {
@@ -86,6 +90,43 @@ const char *inputs_changed(const char *old, const char *new, int *n)
 	return NULL;
 }
 
+static const char *only_in_first(const char *first, const char *second, const char *ending, int *n)
+{
+	const size_t n_ending = strlen(ending);
+	for (struct input own, other; first != NULL && next_input(&first, &own);) {
+		bool is_listed = false;
+		for (const char *rest = second; rest != NULL && !is_listed && next_input(&rest, &other);) {
+			is_listed = same_bytes(own.name, own.n_name, other.name, other.n_name);
+		}
+		if (!is_listed && own.n_name >= n_ending && memcmp(own.name + own.n_name - n_ending, ending, n_ending) == 0) {
+			*n = (int)own.n_name;
+			return own.name;
+		}
+	}
+	return NULL;
+}
+
+const char *inputs_differ(const char *old, const char *new, const char *ending, int *n)
+{
+	const char *name = inputs_changed(old, new, n);
+	name = name != NULL ? name : only_in_first(old, new, ending, n);
+	return name != NULL ? name : only_in_first(new, old, ending, n);
+}
+
+bool results_mix_programs(const struct results_header *header)
+{
+	struct note_list notes = {0};
+	if (header->notes != NULL) {
+		note_list_read_lines(&notes, header->notes, header->note_records);
+	}
+	bool mixes = false;
+	for (size_t i = 0; i < notes.n; i++) {
+		mixes |= words_have(notes.all[i].record, "changed-program");
+	}
+	note_list_finish(&notes);
+	return mixes;
+}
+
 bool results_other_xgboost(const struct results_header *a, const struct results_header *b)
 {
 	return a->xgboost != NULL && b->xgboost != NULL && strcmp(a->xgboost, b->xgboost) != 0;
@@ -112,42 +153,52 @@ const char *results_other_program(
 	return NULL;
 }
 
+static enum results_found classify(
+	const struct results_header *found, const struct results_header *header, char cause[CAUSE_BYTES])
+{
+	const char *result = found->shard ? "a partial result" : "the finished result";
+	const bool has_same_text = same_text(found->scenario, header->scenario);
+	char program[PROGRAM_WORDS_BYTES], scenario[OTHER_SCENARIO_BYTES];
+	if (results_other_program(found, header, program) != NULL) {
+		snprintf(cause, CAUSE_BYTES, "it is %s of %s", result, program);
+		return FOUND_OTHER_VERSION;
+	}
+	if (results_mix_programs(found)) {
+		snprintf(cause, CAUSE_BYTES, "a program changed during the sweep of this result");
+		return FOUND_OTHER_VERSION;
+	}
+	int n;
+	const char *changed = has_same_text ? inputs_differ(found->inputs, header->inputs, "", &n)
+										: inputs_changed(found->inputs, header->inputs, &n);
+	if (changed != NULL) {
+		snprintf(cause, CAUSE_BYTES, "%.*s has changed since this result was made", n, changed);
+		return FOUND_OTHER_INPUTS;
+	}
+	if (!has_same_text || found->seed != header->seed) {
+		snprintf(cause, CAUSE_BYTES, "it is %s of %s", result, diff_other_scenario(found, header, scenario));
+		return FOUND_OTHER_SCENARIO;
+	}
+	if (same_text(found->shard, header->shard)) {
+		return FOUND_FINISHED;
+	}
+	snprintf(cause, CAUSE_BYTES, "it is %s of another part of this sweep, or the whole sweep", result);
+	return header->shard ? FOUND_OTHER_SCENARIO : FOUND_PART;
+}
+
 static enum results_found compare(const char *path, const struct results_header *header, struct results_error *error)
 {
 	struct results_file *file = results_open(path, error);
 	if (!file) {
 		return FOUND_UNREADABLE;
 	}
-	const struct results_header *found = results_header(file);
-	enum results_found what = FOUND_FINISHED;
-	int n_changed;
-	const char *changed = inputs_changed(found->inputs, header->inputs, &n_changed);
-	char program[PROGRAM_WORDS_BYTES], scenario[OTHER_SCENARIO_BYTES];
-	if (results_other_program(found, header, program) != NULL) {
-		what = FOUND_OTHER_VERSION;
-	} else if (changed) {
-		error->other = true;
-		results_fail(error,
-			"cannot write %s: %.*s has changed since this result was made; name another file, or start anew with "
-			"--force",
-			path, n_changed, changed);
-		results_close(file);
-		return FOUND_OTHER_INPUTS;
-	} else if (!same_text(found->scenario, header->scenario) || found->seed != header->seed) {
-		what = FOUND_OTHER_SCENARIO;
-	} else if (!same_text(found->shard, header->shard)) {
-		what = header->shard ? FOUND_OTHER_SCENARIO : FOUND_PART;
-	}
+	char cause[CAUSE_BYTES];
+	const enum results_found what = classify(results_header(file), header, cause);
+	results_close(file);
 	if (what != FOUND_FINISHED && what != FOUND_PART) {
 		error->other = true;
-		results_fail(error, "cannot write %s: it is %s result of %s; name another file, or replace it with --force",
-			path, found->shard ? "a partial" : "the finished",
-			what == FOUND_OTHER_VERSION ? program
-				: same_text(found->scenario, header->scenario) && header->shard
-				? "another part of this sweep, or the whole sweep"
-				: diff_other_scenario(found, header, scenario));
+		results_fail(error, "cannot write %s: %s; name another file%s, or replace it with --force", path, cause,
+			what == FOUND_OTHER_VERSION ? "" : " (`synod run --reuse` takes the fitting runs of this one)");
 	}
-	results_close(file);
 	return what;
 }
 

@@ -5,6 +5,7 @@
  * or zeros after a power failure. Memory holds one offset for each run and the information that the writer
  * needs in advance (numbers of rows, widths of strings). */
 #include "results/diff.h"
+#include "results/same_runs.h"
 #include "results/show.h"
 
 #include "base/memory.h"
@@ -31,6 +32,9 @@
 /* Versions 1 and 2 are those of synod 0.1 and 0.2, and have no description. Even versions have a list of input files. */
 #define JOURNAL_VERSION 3
 #define JOURNAL_WITH_INPUTS 4
+
+#define SAVE_ADVICE \
+	"save its runs with `synod merge --partial JOURNAL -o SAVED.h5`, and run with `--reuse SAVED.h5` and another output; or else "
 
 struct journal_head {
 	char magic[8];
@@ -329,10 +333,7 @@ static bool head_matches(const struct journal *journal, const struct journal_hea
 	error->other = what != NULL;
 	const char *way = "";
 	if (found->version >= JOURNAL_VERSION && found->version <= JOURNAL_WITH_INPUTS) {
-		way = found->hash_build != wanted->hash_build
-			? "save its runs with `synod merge --partial`, "
-			: "save its runs with `synod merge --partial JOURNAL -o NEW.h5` and run with `-o NEW.h5`, which reuses them "
-			  "if their settings are the same; or else ";
+		way = found->hash_build != wanted->hash_build ? "save its runs with `synod merge --partial`, " : SAVE_ADVICE;
 	}
 	return !what ||
 		results_fail(error,
@@ -352,12 +353,12 @@ static char *read_inputs(int fd, const struct journal_head *found, uint64_t *end
 static bool inputs_match(const struct journal *journal, const char *inputs, struct results_error *error)
 {
 	int n;
-	const char *changed = inputs_changed(inputs, journal->header.inputs, &n);
+	const char *changed = inputs_differ(inputs, journal->header.inputs, "", &n);
 	error->other = changed != NULL;
 	return !changed ||
 		results_fail(error,
-			"cannot write %s: %.*s has changed since the unfinished runs in %s were made; name another file, or discard "
-			"them with --force",
+			"cannot write %s: %.*s has changed since the unfinished runs in %s were made; " SAVE_ADVICE
+			"name another file, or discard them with --force",
 			journal->path, n, changed, journal->path_journal);
 }
 

@@ -61,6 +61,7 @@ studies_sources = files(
   'sweep/extend.c',
   'sweep/pool.c',
   'sweep/run_all.c',
+  'sweep/same_points.c',
   'sweep/shared_batches.c',
   'sweep/stopping_rule.c',
   'sweep/time_left.c',

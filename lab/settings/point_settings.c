@@ -7,6 +7,7 @@
 #include "lab/run.h"
 #include "lab/trace.h"
 #include "protocols/questions.h"
+#include "results/same_runs.h"
 #include "scenarios/as_data.h"
 #include "scenarios/parts.h"
 #include "scenarios/population.h"
@@ -272,7 +273,9 @@ struct point_settings *settings_of_scenario(const struct scenario_file *file, en
 		unstated_keys_store(target.settings, file, target.point);
 		scenario_visit_labels(file, target.point, &visitor);
 		if (extent == SETTINGS_FOR_FILE) {
-			scenario_visit_point(file, target.point, &visitor);
+			char identity[33];
+			scenario_visit_point(file, target.point, &visitor, identity);
+			put(&target, IDENTITY_KEY, identity);
 			for (struct scenario_part part = {0}; part_next(scenario, &part);) {
 				put_facts(&target, scenario, &part);
 			}

@@ -28,7 +28,8 @@ INTERRUPTED: dict[tuple[str, ...], str] = {}
 
 def run(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output: str | os.PathLike[str] | None = None,
         jobs: int | None = None, force: bool = False, modules: Sequence[str | os.PathLike[str]] = (),
-        allow_external: bool = False, progress: bool | None = None, **keys: Any) -> Result:
+        allow_external: bool = False, progress: bool | None = None,
+        reuse: str | os.PathLike[str] | Sequence[str | os.PathLike[str]] = (), **keys: Any) -> Result:
     """Runs all points and replications of a scenario: a dict, a path, a shipped name or an earlier result.
 
     `keys`, such as `sweep` or `replications`, replace keys of the scenario. So does `set`, which may have dotted
@@ -36,8 +37,10 @@ def run(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output: str
 
     `output` names the result file; DataFrames and models are then kept in a folder beside it. Otherwise the file
     lasts as long as the result. After an interrupt, the same call continues. `progress` turns the bar on or off.
-    The other keywords are options of `synod run`.
+    `reuse` is an earlier result, or a list of them, whose fitting runs are not simulated again. The other keywords are
+    options of `synod run`.
     """
+    earlier = [os.fspath(one) for one in ([reuse] if isinstance(reuse, (str, os.PathLike)) else reuse)]
     folder = None if output is None else os.path.splitext(output)[0] + "-inputs"
     words, text = arguments(scenario, {**(set or {}), **keys}, folder)
     words += [f"--allow-command={command}" for command in getattr(scenario, "commands", ())]
@@ -51,7 +54,7 @@ def run(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output: str
     progress = shows_progress() if progress is None else progress
     words += common + options({"allow_external": allow_external})
     permits = [word for word in words if word.startswith("--allow-")]
-    own = options({"output": path, "jobs": jobs, "force": force, "quiet": not progress,
+    own = options({"output": path, "jobs": jobs, "force": force, "reuse": earlier, "quiet": not progress,
                    "long": True,  # a result shows all points, and so needs the notes of all
                    "postpone": f"{path}.runs" if output is None else None})
     try:

@@ -160,6 +160,28 @@ bool diff_passes(const struct diff *diff)
 	return diff->rules.only_common ? diff->n_pairs > diff_n_failed(diff) : diff->is_in_order;
 }
 
+static bool has_text(const struct diff_texts *texts, const char *text)
+{
+	size_t i = 0;
+	while (i < texts->n && strcmp(texts->all[i], text) != 0) {
+		i++;
+	}
+	return i < texts->n;
+}
+
+/* Prefers a setting whose values were replaced to one whose sweep has only grown or shrunk. */
+static const struct diff_setting *main_change(const struct diff *diff)
+{
+	for (const struct diff_setting *setting = diff->settings; setting < diff->settings + diff->n_settings; setting++) {
+		const struct diff_texts *a = &setting->values[0], *b = &setting->values[1];
+		const bool shares_value = a->n > 0 && b->n > 0 && (has_text(a, b->all[0]) || has_text(b, a->all[0]));
+		if (!shares_value && setting->is_stated && !key_is_in(setting->key, "replications")) {
+			return setting;
+		}
+	}
+	return diff->settings;
+}
+
 /* Without runs no point has a partner, so the comparison takes each key's values at all points. */
 const char *diff_other_scenario(
 	const struct results_header *a, const struct results_header *b, char out[OTHER_SCENARIO_BYTES])
@@ -183,7 +205,7 @@ const char *diff_other_scenario(
 	diff_find_settings(&diff);
 	if (diff.n_settings > 0) {
 		snprintf(out, OTHER_SCENARIO_BYTES, "a scenario with another value of `%.80s`",
-			key_spelled(diff.settings[0].key).text);
+			key_spelled(main_change(&diff)->key).text);
 	}
 	diff_finish(&diff);
 	settings_destroy(stored[0]);

@@ -138,9 +138,9 @@ const char *file_path(struct reader *reader, const struct tree *value)
 		*file = (struct found_file){
 			reader->found_files, arena_strdup(reader->arena, value->text), search(reader, value)};
 		reader->found_files = file;
-		if (reader->inputs) {
-			inputs_add(reader->inputs, file->path, file->name);
-		}
+	}
+	if (reader->inputs) {
+		inputs_add(reader->inputs, file->path, file->name);
 	}
 	return file->path;
 }

@@ -12,16 +12,31 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-void inputs_add(struct inputs *inputs, const char *path, const char *name)
+struct input *inputs_add(struct inputs *inputs, const char *path, const char *name)
 {
-	for (size_t i = 0; i < inputs->n; i++) {
-		if (!strcmp(inputs->all[i].name, name)) {
-			return;
-		}
+	size_t i = 0;
+	while (i < inputs->n && strcmp(inputs->all[i].name, name) != 0) {
+		i++;
 	}
-	inputs->all = arena_grow(
-		inputs->arena, inputs->all, sizeof(*inputs->all), inputs->n, inputs->n + 1, &inputs->capacity);
-	inputs->all[inputs->n++] = (struct input){arena_strdup(inputs->arena, path), arena_strdup(inputs->arena, name)};
+	if (i == inputs->n) {
+		inputs->all = arena_grow(inputs->arena, inputs->all, sizeof(*inputs->all), i, i + 1, &inputs->capacity);
+		inputs->all[inputs->n++] = (struct input){arena_strdup(inputs->arena, path), arena_strdup(inputs->arena, name)};
+	}
+	if (inputs->point > inputs->all[i].last_point) {
+		inputs->all[i].last_point = inputs->point;
+		inputs->uses = arena_grow(inputs->arena, inputs->uses, sizeof(*inputs->uses), inputs->n_uses,
+			inputs->n_uses + 1, &inputs->uses_capacity);
+		inputs->uses[inputs->n_uses++] = i;
+	}
+	return &inputs->all[i];
+}
+
+const char *input_digest(struct input *input)
+{
+	if (input->digest[0] == '\0' && !file_digest(input->path, input->digest)) {
+		snprintf(input->digest, sizeof(input->digest), DIGEST_OF_PIPE); /* a pipe can be read only once */
+	}
+	return input->digest;
 }
 
 void inputs_add_account(struct inputs *inputs, const char *key, const char *name, const char *account)
@@ -59,7 +74,7 @@ static bool add_word(struct inputs *inputs, const char *word)
 {
 	const char *path = is_file(word) ? word : scenario_kept_input(word, inputs->arena);
 	if (path) {
-		inputs_add(inputs, path, word);
+		inputs_add(inputs, path, word)->is_of_program = true;
 	}
 	return path != NULL;
 }
@@ -73,7 +88,7 @@ static void add_from_path(struct inputs *inputs, const char *program)
 		snprintf(path, sizeof(path), "%.*s/%s", (int)n, folders, program);
 		if (is_file(path) && access(path, X_OK) == 0) {
 			if (strncmp(path, "/usr/bin/", 9) != 0 && strncmp(path, "/bin/", 5) != 0) {
-				inputs_add(inputs, path, path);
+				inputs_add(inputs, path, path)->is_of_program = true;
 			}
 			return;
 		}
@@ -130,12 +145,11 @@ void inputs_add_command(struct inputs *inputs, const char *command)
 
 const char *inputs_text(const struct inputs *inputs)
 {
-	char *text = NULL, digest[33];
+	char *text = NULL;
 	size_t n_bytes;
 	FILE *out = must(open_memstream(&text, &n_bytes));
 	for (size_t i = 0; i < inputs->n; i++) {
-		/* A pipe can be read only once. */
-		fprintf(out, "%s  ", file_digest(inputs->all[i].path, digest) ? digest : "unknown");
+		fprintf(out, "%s  ", input_digest(&inputs->all[i]));
 		for (const char *c = inputs->all[i].name; *c != '\0'; c++) {
 			fputs(*c == '\n' ? "\\n" : (char[]){*c, '\0'}, out); /* a line for each file */
 		}
@@ -145,4 +159,15 @@ const char *inputs_text(const struct inputs *inputs)
 	const char *kept = inputs->n > 0 ? arena_strdup(inputs->arena, text) : NULL;
 	free(text);
 	return kept;
+}
+
+const char *inputs_changed_program(const struct inputs *inputs)
+{
+	for (size_t i = 0; i < inputs->n; i++) {
+		struct input *then = &inputs->all[i], now = {.path = then->path};
+		if (then->is_of_program && strcmp(input_digest(then), input_digest(&now)) != 0) {
+			return then->name;
+		}
+	}
+	return NULL;
 }

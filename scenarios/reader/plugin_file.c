@@ -11,10 +11,11 @@ struct made_plugin {
 	struct made_plugin *next;
 	const struct plugin *from, *plugin;
 	const char *path;
+	struct inputs libraries; /* the files that its script requires */
 };
 
 struct script_place {
-	struct reader *reader;
+	struct inputs *libraries;
 	const char *path, *name; /* of the script: where it is, and as the scenario names it */
 };
 
@@ -28,14 +29,22 @@ static const char *beside(struct arena *arena, const char *path, const char *nam
 	return joined;
 }
 
-/* The files that a script requires are inputs of the scenario too. */
 static void add_library(void *context, const char *name)
 {
 	const struct script_place *place = context;
-	struct reader *reader = place->reader;
-	if (reader->inputs && place->path) {
-		inputs_add(reader->inputs, beside(reader->arena, place->path, name), beside(reader->arena, place->name, name));
+	struct arena *arena = place->libraries->arena;
+	if (place->path) {
+		inputs_add(place->libraries, beside(arena, place->path, name), beside(arena, place->name, name));
 	}
+}
+
+/* The files that a script requires are inputs of each point that uses the script. */
+static const struct plugin *use_plugin(struct reader *reader, const struct made_plugin *made)
+{
+	for (size_t i = 0; reader->inputs && i < made->libraries.n; i++) {
+		inputs_add(reader->inputs, made->libraries.all[i].path, made->libraries.all[i].name);
+	}
+	return made->plugin;
 }
 
 /* Shipped scripts complete their plugins without this parameter. */
@@ -55,18 +64,20 @@ const struct plugin *plugin_of_file(
 	const char *name = file ? file_path(reader, file) : NULL;
 	for (const struct made_plugin *made = reader->made_plugins; made; made = made->next) {
 		if (made->from == plugin && !strcmp(made->path, name ? name : "")) {
-			return made->plugin;
+			return use_plugin(reader, made);
 		}
 	}
 	char why[PLUGIN_WHY] = "";
 	struct plugin base = *plugin;
 	base.params = defaults_table(reader, plugin);
 	struct made_plugin *made = arena_new(reader->arena, struct made_plugin);
-	struct script_place place = {reader, name, file ? file->text : NULL};
+	struct inputs libraries = {.arena = reader->arena};
+	struct script_place place = {&libraries, name, file ? file->text : NULL};
 	script_report_libraries(&(struct script_reader){add_library, &place});
 	*made = (struct made_plugin){reader->made_plugins, plugin, plugin->from_file(reader->arena, &base, name, why),
 		arena_strdup(reader->arena, name ? name : "")};
 	script_report_libraries(NULL);
+	made->libraries = libraries;
 	reader->made_plugins = made; /* also an invalid one, so that its error is reported once */
 	if (!made->plugin) {
 		diagnostics_error(reader->diagnostics, file ? file->place : value->place, "%s: %s", path_text(path).text, why);
@@ -74,7 +85,7 @@ const struct plugin *plugin_of_file(
 			note_folders(reader, file);
 		}
 	}
-	return made->plugin;
+	return use_plugin(reader, made);
 }
 
 const struct tree *as_script(struct reader *reader, const struct tree *value, const struct registry *registry)

@@ -42,6 +42,7 @@ static bool sets_sweep(const char *set)
 static const struct tree *read_tree(
 	struct scenario_file *file, const char *const *sets, size_t n_sets, struct speller *speller)
 {
+	file->roots_before_sets = arena_array(&file->arena, const struct tree *, n_sets + 1);
 	struct diagnostics *diagnostics = speller->diagnostics;
 	struct tree *parsed = tree_parse(&file->arena, &file->source, diagnostics);
 	const struct tree *root = parsed;
@@ -70,6 +71,7 @@ static const struct tree *read_tree(
 	for (int others = 0; others < 2; others++) {
 		for (size_t i = 0; i < n_sets; i++) {
 			if (sets_sweep(sets[i]) != others) {
+				file->roots_before_sets[file->n_sets++] = root;
 				root = sweep_lift_zip(&file->arena, scenario_override(speller, root, sets[i], (unsigned)i + 1));
 			}
 		}
@@ -198,28 +200,11 @@ struct lint_points {
 static bool differs(void *context, size_t point, const char *path, const char *fallback)
 {
 	const struct lint_points *points = context;
-	const struct scenario_file *file = points->file;
-	struct reader *reader = points->reader;
-	struct diagnostics *own = reader->diagnostics, *silent = diagnostics_create();
-	reader->diagnostics = silent;
-	reader->n_swept = 0;
-	struct source source = {.name = "default", .text = fallback, .n_bytes = strlen(fallback)};
-	struct tree *value = tree_parse(reader->scratch, &source, silent);
-	const struct tree *tree = sweep_point(&file->sweep, reader->scratch, file->root, file->origins[point], silent);
-	tree = value ? tree_with(reader->scratch, tree, path, value, value->place, silent) : NULL;
-	struct scenario other = {0};
-	bool same = tree && check_point(reader, tree, &other) == POINT_GOOD;
-	if (same) {
-		struct text a = {0}, b = {0};
-		point_content(&file->points[point], &a);
-		point_content(&other, &b);
-		same = a.n == b.n && !memcmp(a.bytes, b.bytes, a.n);
-		text_free(&a);
-		text_free(&b);
-	}
-	reader->diagnostics = own;
+	struct diagnostics *silent = diagnostics_create();
+	const struct source source = {.name = "default", .text = fallback, .n_bytes = strlen(fallback)};
+	const struct tree *value = tree_parse(points->reader->scratch, &source, silent);
 	diagnostics_destroy(silent);
-	return !same;
+	return value == NULL || variant_try(points->file, points->reader, point, path, value) != VARIANT_EQUALS;
 }
 
 static void name_point(void *context, size_t point, struct text *out)
@@ -282,8 +267,30 @@ static void add_programs(struct inputs *inputs, const struct scenario *point)
 	}
 }
 
+static size_t n_messages(const struct diagnostics *diagnostics)
+{
+	size_t n = 0;
+	while (diagnostics_text(diagnostics, n) != NULL) {
+		n++;
+	}
+	return n;
+}
+
+/* Keeps only the notes on the points. The others are about spelling and overrides, which a result does not depend on. */
+static void keep_notes(struct scenario_file *file, const struct diagnostics *diagnostics, size_t first)
+{
+	struct text lines = {0};
+	for (size_t i = first; diagnostics_text(diagnostics, i) != NULL; i++) {
+		text_add(&lines, diagnostics_text(diagnostics, i));
+		text_add(&lines, "\n");
+	}
+	file->notes = lines.n > 0 ? arena_strdup(&file->arena, lines.bytes) : "";
+	text_free(&lines);
+}
+
 static void read_points(struct scenario_file *file, struct diagnostics *diagnostics)
 {
+	const size_t first_note = n_messages(diagnostics);
 	struct arena scratch = {0};
 	struct reader reader = {.diagnostics = diagnostics,
 		.arena = &file->arena,
@@ -296,6 +303,7 @@ static void read_points(struct scenario_file *file, struct diagnostics *diagnost
 	reader.swept = arena_array(&file->arena, struct swept_cell *, file->sweep.n_keys + 1);
 	file->points = arena_array(&file->arena, struct scenario, file->sweep.n_points);
 	file->origins = arena_array(&file->arena, size_t, file->sweep.n_points);
+	file->readings = arena_array(&file->arena, struct point_reading, file->sweep.n_points);
 	bool skip = file->sweep.n_points > 1 && is_on(file->root, "skip_unfit");
 	struct diagnostics *skipped = diagnostics_create();
 	struct lint *lint = lint_create();
@@ -303,10 +311,13 @@ static void read_points(struct scenario_file *file, struct diagnostics *diagnost
 		const struct tree *tree = sweep_point(&file->sweep, &scratch, file->root, i, diagnostics);
 		set_swept(&reader, &file->sweep, i);
 		reader.diagnostics = skip ? skipped : diagnostics;
+		file->inputs.point = i + 1;
+		const size_t first_use = file->inputs.n_uses;
 		enum point_state state = check_point(&reader, tree, &file->points[file->n_points]);
 		if (state == POINT_GOOD) {
 			lint_point(lint, tree, &file->points[file->n_points], file->n_points);
 			add_programs(&file->inputs, &file->points[file->n_points]);
+			file->readings[file->n_points] = (struct point_reading){reader.of_point, first_use, file->inputs.n_uses};
 			file->origins[file->n_points++] = i;
 		} else if (skip) {
 			report_skipped(file, i, state, skipped, diagnostics);
@@ -325,29 +336,13 @@ static void read_points(struct scenario_file *file, struct diagnostics *diagnost
 		struct lint_points source = {file, &reader};
 		const struct lint_context teller = {differs, name_point, &source};
 		lint_report(lint, &teller, diagnostics);
+		keep_notes(file, diagnostics, first_note);
 	}
 	lint_destroy(lint);
 	diagnostics_destroy(skipped);
 	file->made_plugins = reader.made_plugins;
 	reader_finish(&reader);
 	arena_finish(&scratch);
-}
-
-/* Keeps only the notes on the points. Earlier ones are about spelling and overrides, which a result does not depend on. */
-static void read_points_with_notes(struct scenario_file *file, struct diagnostics *diagnostics)
-{
-	size_t i = 0;
-	while (diagnostics_text(diagnostics, i) != NULL) {
-		i++;
-	}
-	read_points(file, diagnostics);
-	struct text lines = {0};
-	for (; diagnostics_text(diagnostics, i) != NULL; i++) {
-		text_add(&lines, diagnostics_text(diagnostics, i));
-		text_add(&lines, "\n");
-	}
-	file->notes = lines.n > 0 ? arena_strdup(&file->arena, lines.bytes) : "";
-	text_free(&lines);
 }
 
 /* Checks the rest of a scenario whose sweep has errors: one point, with the first value of each swept key. */
@@ -392,8 +387,9 @@ struct scenario_file *scenario_parse(const char *text, size_t n_bytes, const cha
 		file->root = file->defaults ? tree_map_remove(&file->arena, root, "defaults") : root;
 		file->inputs = (struct inputs){.arena = &file->arena};
 		const struct tree *lists = sweep_design(file, diagnostics);
+		file->zipped = tree_get(lists, "zip");
 		if (lists && sweep_read(&file->arena, lists, &file->sweep, diagnostics)) {
-			read_points_with_notes(file, diagnostics);
+			read_points(file, diagnostics);
 			if (diagnostics_count(diagnostics) == n_errors) {
 				refuse_duplicate_points(&file->sweep, file->origins, file->points, file->n_points, diagnostics);
 				search_read(file, diagnostics);
@@ -460,6 +456,11 @@ const char *scenario_table_accounts(const struct scenario_file *file)
 const char *scenario_inputs(const struct scenario_file *file)
 {
 	return inputs_text(&file->inputs);
+}
+
+const char *scenario_changed_program(const struct scenario_file *file)
+{
+	return inputs_changed_program(&file->inputs);
 }
 
 const char *const *scenario_paths(const struct scenario_file *file, size_t *n)

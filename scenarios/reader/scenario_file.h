@@ -12,13 +12,17 @@ struct scenario_file {
 	struct source source;
 	const char *directory; /* the start of relative paths; NULL: the working directory */
 	const char *text;
-	const struct tree *root;     /* including overrides, without the key `defaults` */
-	const struct tree *defaults; /* the value of that key; NULL: not given */
+	const struct tree *root;               /* including overrides, without the key `defaults` */
+	const struct tree *defaults;           /* the value of that key; NULL: not given */
+	const struct tree **roots_before_sets; /* for each --set, the root that it has changed */
+	size_t n_sets;
+	const struct tree *zipped; /* the lists of `zip`, also if a table has them; NULL: none */
 	struct sweep sweep;
 	size_t n_points; /* points of the sweep, without skipped ones */
 	size_t *origins; /* by point: its number in the sweep */
 	struct scenario *points;
-	const char *notes; /* a line for each note on the settings of the points; NULL in a variant */
+	struct point_reading *readings; /* by point; NULL in a variant */
+	const char *notes;              /* a line for each note on the settings of the points; NULL in a variant */
 	struct inputs inputs;
 	struct made_plugin *made_plugins;     /* by files that the scenario names; also used by its variants */
 	const struct search_settings *search; /* NULL: none */
@@ -28,6 +32,12 @@ struct scenario_file {
 /* sweep_design.c: the file's root with lists instead of its table of points, its sample, and the ranges that have no step.
  * NULL after an error. */
 const struct tree *sweep_design(struct scenario_file *file, struct diagnostics *diagnostics);
+
+enum variant_outcome { VARIANT_REFUSED, VARIANT_EQUALS, VARIANT_DIFFERS };
+/* variant.c: reads a point again with a value at a dotted path, and compares the settings. `reader` has read the file's points,
+ * and so knows their files. */
+enum variant_outcome variant_try(
+	const struct scenario_file *file, struct reader *reader, size_t point, const char *path, const struct tree *value);
 
 /* search.c: the name of the searched key, or NULL. */
 const struct tree *searched_key(const struct tree *root);

@@ -78,6 +78,18 @@ static void visit_changes(const struct scenario_file *file, const struct setting
 	text_free(&changes);
 }
 
+/* Keeps a table of points as lists, so that `merge` does not depend on its file. */
+static void visit_table_of_points(const struct scenario_file *file, const struct setting_visitor *visitor)
+{
+	if (!names_table(tree_get(file->root, "zip"))) {
+		return;
+	}
+	struct text lists = {0};
+	tree_emit_flow(file->zipped, &lists);
+	visitor->visit(visitor->context, ZIPPED_KEY, lists.bytes);
+	text_free(&lists);
+}
+
 void scenario_visit_study(const struct scenario_file *file, const struct setting_visitor *visitor)
 {
 	visit_sections(file, visitor);
@@ -87,6 +99,7 @@ void scenario_visit_study(const struct scenario_file *file, const struct setting
 		snprintf(path, sizeof(path), "is_zipped.%s", file->sweep.keys[i].path);
 		visitor->visit(visitor->context, path, is_zipped(file, &file->sweep.keys[i]) ? "on" : "");
 	}
+	visit_table_of_points(file, visitor);
 	visit_skipped(file, visitor);
 	visit_changes(file, visitor);
 	visitor->visit(visitor->context, "scenario_notes", file->notes == NULL ? "" : file->notes);

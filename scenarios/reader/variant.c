@@ -2,6 +2,7 @@
  * and the text of a file, since a search makes thousands of variants a second. */
 #include "base/memory.h"
 #include "versioned_defaults.h"
+#include "duplicate_points.h"
 #include "point.h"
 #include "scenario_file.h"
 
@@ -96,6 +97,37 @@ struct scenario_file *variant_finish(struct scenario_file *file, struct diagnost
 		return NULL;
 	}
 	return file;
+}
+
+static bool have_equal_settings(const struct scenario *a, const struct scenario *b)
+{
+	struct text contents[2] = {{0}, {0}};
+	point_content(a, &contents[0]);
+	point_content(b, &contents[1]);
+	const bool are_equal = contents[0].n == contents[1].n &&
+		memcmp(contents[0].bytes, contents[1].bytes, contents[0].n) == 0;
+	text_free(&contents[0]);
+	text_free(&contents[1]);
+	return are_equal;
+}
+
+enum variant_outcome variant_try(
+	const struct scenario_file *file, struct reader *reader, size_t point, const char *path, const struct tree *value)
+{
+	struct diagnostics *own = reader->diagnostics, *silent = diagnostics_create();
+	reader->diagnostics = silent;
+	reader->inputs = NULL; /* no run reads the files of a trial */
+	reader->n_swept = 0;
+	const struct tree *tree = sweep_point(&file->sweep, reader->scratch, file->root, file->origins[point], silent);
+	tree = tree_with(reader->scratch, tree, path, (struct tree *)(uintptr_t)value, value->place, silent);
+	struct scenario other = {0};
+	const bool is_good = tree != NULL && check_point(reader, tree, &other) == POINT_GOOD;
+	reader->diagnostics = own;
+	diagnostics_destroy(silent);
+	if (!is_good) {
+		return VARIANT_REFUSED;
+	}
+	return have_equal_settings(&file->points[point], &other) ? VARIANT_EQUALS : VARIANT_DIFFERS;
 }
 
 /* NULL after an error. */

@@ -1,157 +1,235 @@
 #include "studies/extend.h"
 
 #include "base/memory.h"
-#include "base/sort_order.h"
+#include "lab/absent_columns.h"
+#include "same_points.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <xxhash.h>
 
-#define NO_POINT UINT64_MAX
-#define PORTION 65536 /* rows of a table in memory */
-
-/* A hash of all settings of a point. Equal hashes count as equal settings (128 bits). */
-struct point_key {
-	XXH128_hash_t hash;
-	uint64_t point;
-};
+#define PORTION 65536      /* rows of a table in memory */
+#define FIRST_SWEPT 4      /* the column of /runs after `run`, `point`, `replication` and `seed` */
+#define POINTS_MAX 1000000 /* of any sweep */
 
 /* Rows of one table, portion by portion. */
 struct cursor {
 	uint64_t next, n_rows; /* of the table: the next row to read, and all rows */
 	size_t at;             /* in the portion in memory */
 	struct block block;
-	const struct table_schema *schema;
+	const struct table_schema *schema; /* NULL: no rows are copied */
 	enum table_id in_old;
 	int *columns; /* for each column of the new table its place in the old one; -1: filled in otherwise */
 };
 
 struct extension {
 	struct results_file *old;
-	const struct scenario_file *file;
-	const struct run_schemas *schemas;
-	uint64_t *points; /* of the old sweep's points, the new sweep's */
+	struct wanted_sweep sweep;
+	const struct block *runs; /* of the old file */
+	uint64_t *new_runs;       /* by row of `runs`: the number in the sweep, or RUN_NONE */
+	struct extension_fit fit;
 	struct cursor cursors[TABLES_MAX];
 };
 
-/* --- Equal settings --- */
+/* --- Columns --- */
 
-/* Hashes every key as `synod check` prints it, except those of the whole sweep. */
-static XXH128_hash_t settings_hash(const struct scenario_file *file, size_t point)
+static bool is_swept(const struct extension *it, enum table_id table, size_t column)
 {
-	static const char *const skipped[] = {"#", "title:", "replications:"};
-	char *text = NULL;
-	size_t bytes = 0;
-	FILE *out = must(open_memstream(&text, &bytes));
-	XXH3_state_t *state = must(XXH3_createState());
-	scenario_print(file, point, out);
-	fclose(out);
-	XXH3_128bits_reset(state);
-	bool skip = false;
-	for (const char *line = text; *line != '\0';) {
-		size_t n = strcspn(line, "\n");
-		n += line[n] == '\n';
-		skip = skip && line[0] == ' '; /* indented lines belong to the key above them */
-		for (size_t i = 0; i < sizeof(skipped) / sizeof(skipped[0]); i++) {
-			skip = skip || strncmp(line, skipped[i], strlen(skipped[i])) == 0;
-		}
-		if (!skip) {
-			XXH3_128bits_update(state, line, n);
-		}
-		line += n;
-	}
-	XXH128_hash_t hash = XXH3_128bits_digest(state);
-	XXH3_freeState(state);
-	free(text);
-	return hash;
+	return table == TABLE_RUNS && column >= FIRST_SWEPT && column < FIRST_SWEPT + it->sweep.schemas->n_swept;
 }
 
-static int compare_keys(const void *a, const void *b)
+/* Workloads write their cells by position, so two tables must have the same columns in the same order. */
+static bool have_same_layout(enum table_id table, const struct table_schema *a, const struct table_schema *b)
 {
-	return XXH128_cmp(&((const struct point_key *)a)->hash, &((const struct point_key *)b)->hash);
+	for (size_t i = 0, k = 0;; i++, k++) {
+		while (i < a->n_columns && column_is_optional(table, a->columns[i].name)) {
+			i++;
+		}
+		while (k < b->n_columns && column_is_optional(table, b->columns[k].name)) {
+			k++;
+		}
+		if (i == a->n_columns || k == b->n_columns) {
+			return i == a->n_columns && k == b->n_columns;
+		}
+		if (strcmp(a->columns[i].name, b->columns[k].name) != 0) {
+			return false;
+		}
+	}
 }
 
-/* Finds each point of the old sweep in the new one; NULL: one is missing. */
-static uint64_t *map_points(const struct scenario_file *old, const struct scenario_file *new)
+/* Finds a table's columns in the old file. A table that this file lacks has rows only at other points. False: the table has
+ * another layout. */
+static bool map_columns(struct extension *it, enum table_id table)
 {
-	size_t n_old = scenario_n_points(old), n_new = scenario_n_points(new);
-	uint64_t *points = memory_zeroed(n_old, sizeof(*points));
-	struct point_key *keys = memory_zeroed(n_new, sizeof(*keys));
-	for (size_t i = 0; i < n_new; i++) {
-		keys[i] = (struct point_key){settings_hash(new, i), i};
+	const struct table_schema *new = &it->sweep.schemas->tables[table];
+	struct cursor *cursor = &it->cursors[table];
+	cursor->in_old = table < TABLE_N || new->name == NULL ? table : results_find_table(it->old, new->name);
+	cursor->schema = new->n_columns > 0 && cursor->in_old < TABLES_MAX ? results_schema(it->old, cursor->in_old) : NULL;
+	if (cursor->schema == NULL) {
+		return new->n_columns == 0 || it->sweep.header != NULL;
 	}
-	sort_stable(keys, n_new, sizeof(*keys), compare_keys);
-	bool all = true;
-	for (size_t i = 0; i < n_old && all; i++) {
-		struct point_key wanted = {settings_hash(old, i), i};
-		const struct point_key *found = bsearch(&wanted, keys, n_new, sizeof(*keys), compare_keys);
-		all = found != NULL;
-		points[i] = all ? found->point : NO_POINT;
+	cursor->n_rows = results_n_rows(it->old, cursor->in_old);
+	cursor->columns = memory_zeroed(new->n_columns, sizeof(*cursor->columns));
+	bool fits = table == TABLE_RUNS || have_same_layout(table, cursor->schema, new);
+	for (size_t i = 0; i < new->n_columns; i++) {
+		const int at = schema_find(cursor->schema, new->columns[i].name);
+		const bool has_type = at >= 0 && cursor->schema->columns[at].type == new->columns[i].type;
+		cursor->columns[i] = has_type ? at : -1;
+		fits &= has_type || (it->sweep.header != NULL && (at < 0 || is_swept(it, table, i)));
 	}
-	free(keys);
-	if (!all) {
-		free(points);
-		return NULL;
+	return fits;
+}
+
+/* The first column that neither the old file nor the point's settings can fill; NULL: there is none. */
+static const char *unmeasured_column(const struct extension *it, uint64_t point)
+{
+	const struct table_schema *new = &it->sweep.schemas->tables[TABLE_RUNS];
+	const struct scenario *scenario = scenario_point(it->sweep.file, point);
+	for (size_t i = 0; i < new->n_columns; i++) {
+		if (it->cursors[TABLE_RUNS].columns[i] < 0 && !is_swept(it, TABLE_RUNS, i) &&
+			!absent_cell(it->sweep.schemas, TABLE_RUNS, i, scenario, &(union cell){0})) {
+			return new->columns[i].name;
+		}
 	}
-	return points;
+	return NULL;
+}
+
+static const char *text_in(const struct extension *it, size_t row, const char *name)
+{
+	const struct table_schema *schema = it->cursors[TABLE_RUNS].schema;
+	const int column = schema_find_text(schema, name);
+	return column < 0 ? "" : block_get(it->runs, schema, row, (size_t)column).string;
+}
+
+/* The first KPI that the sweep lacks, and of which the run's notes speak; NULL: there is none. */
+static const char *dropped_kpi(const struct extension *it, size_t row)
+{
+	const struct table_schema *old = it->cursors[TABLE_RUNS].schema, *new = &it->sweep.schemas->tables[TABLE_RUNS];
+	const char *records = text_in(it, row, "note_records"), *missing = text_in(it, row, "missing_events");
+	for (size_t i = 0; i < old->n_columns && (records[0] != '\0' || missing[0] != '\0'); i++) {
+		const char *name = old->columns[i].name;
+		if ((words_have(records, name) || words_have(missing, name)) && schema_find(new, name) < 0 &&
+			kpi_find(&it->sweep.schemas->kpis, name) < 0) {
+			return name;
+		}
+	}
+	return NULL;
 }
 
 /* --- Opening --- */
 
-/* Finds a table's columns in the old file. False: one is missing and can't be filled in. */
-static bool map_columns(struct extension *it, enum table_id table)
+static uint64_t number_in(const struct extension *it, size_t row, const char *name)
 {
-	const struct table_schema *new = &it->schemas->tables[table];
-	struct cursor *cursor = &it->cursors[table];
-	cursor->in_old = table < TABLE_N || new->name == NULL ? table : results_find_table(it->old, new->name);
-	cursor->schema = cursor->in_old < TABLES_MAX ? results_schema(it->old, cursor->in_old) : NULL;
-	if (new->n_columns == 0 || cursor->schema == NULL) {
-		return new->n_columns == 0 && cursor->schema == NULL;
-	}
-	cursor->n_rows = results_n_rows(it->old, cursor->in_old);
-	cursor->columns = memory_zeroed(new->n_columns, sizeof(*cursor->columns));
-	for (size_t i = 0; i < new->n_columns; i++) {
-		int at = schema_find(cursor->schema, new->columns[i].name);
-		bool fits = at >= 0 && cursor->schema->columns[at].type == new->columns[i].type;
-		bool swept = table == TABLE_RUNS && i >= 4 && i < 4 + it->schemas->n_swept;
-		if (!fits && !swept) {
-			return false;
-		}
-		cursor->columns[i] = fits ? at : -1;
-	}
-	return true;
+	const struct table_schema *schema = it->cursors[TABLE_RUNS].schema;
+	return (uint64_t)block_get(it->runs, schema, row, (size_t)schema_find(schema, name)).integer;
 }
 
-struct extension *extension_open(
-	const char *path, const char *directory, const struct scenario_file *file, const struct run_schemas *schemas)
+/* Keeps the cause for the first run that does not fit. */
+static uint64_t misfit(struct extension *it, bool is_by_columns, const char *cause)
 {
-	struct results_error error = {0};
-	struct results_file *old = results_open(path, &error);
-	if (old == NULL) {
+	if (it->fit.cause[0] == '\0') {
+		snprintf(it->fit.cause, sizeof(it->fit.cause), "%.250s", cause);
+		it->fit.is_by_columns = is_by_columns;
+	}
+	return RUN_NONE;
+}
+
+/* The number in the sweep of the run in this row, at its new point. `table`: one with another layout, or NULL. */
+static uint64_t place_run(struct extension *it, size_t row, uint64_t point, const char *table)
+{
+	const struct run_request request = {
+		.file = it->sweep.file, .point = point, .replication = number_in(it, row, "replication")};
+	if (request.replication >= (uint64_t)scenario_point(request.file, point)->replications) {
+		return misfit(it, false, "it has other replications");
+	}
+	if (!shard_has(it->sweep.shard, request.file, run_index(&request))) {
+		return misfit(it, false, "its runs belong to other shards");
+	}
+	if (table != NULL) {
+		return misfit(it, true, PHRASE("its table `%s` has other columns", table));
+	}
+	const char *kpi = unmeasured_column(it, point);
+	if (kpi != NULL) {
+		return misfit(it, true, PHRASE("this sweep measures further KPIs at all its points, such as `%s`", kpi));
+	}
+	kpi = dropped_kpi(it, row);
+	if (kpi != NULL) {
+		return misfit(it, true, PHRASE("the notes of its runs concern `%s`, which this sweep does not measure", kpi));
+	}
+	return run_index(&request);
+}
+
+static void place_runs(struct extension *it, const char *table)
+{
+	size_t n_old = 0;
+	for (size_t row = 0; row < it->runs->n_rows; row++) {
+		const uint64_t point = number_in(it, row, "point");
+		n_old = point >= n_old && point < POINTS_MAX ? point + 1 : n_old;
+	}
+	uint64_t *points = same_points(it->old, n_old, &it->sweep);
+	for (size_t row = 0; row < it->runs->n_rows; row++) {
+		const uint64_t point = number_in(it, row, "point");
+		const bool has_point = point < n_old && points[point] != NO_POINT;
+		if (!has_point && it->fit.cause[0] == '\0') {
+			explain_other_point(it->old, point, &it->sweep, it->fit.cause);
+		}
+		it->new_runs[row] = has_point ? place_run(it, row, points[point], table) : RUN_NONE;
+		it->fit.n_fitting += it->new_runs[row] != RUN_NONE;
+	}
+	free(points);
+}
+
+static void place_shard(struct extension *it, const char *table)
+{
+	for (size_t row = 0; row < it->runs->n_rows; row++) {
+		it->new_runs[row] = table == NULL ? number_in(it, row, "run")
+										  : misfit(it, true, PHRASE("its table `%s` has other columns", table));
+		it->fit.n_fitting += table == NULL;
+	}
+}
+
+static bool has_numbers(const struct table_schema *schema)
+{
+	static const char *const names[] = {"run", "point", "replication"};
+	bool has = schema != NULL;
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]) && has; i++) {
+		const int column = schema_find(schema, names[i]);
+		has = column >= 0 && schema->columns[column].type == COLUMN_INT;
+	}
+	return has;
+}
+
+struct extension *extension_open(const char *path, const struct wanted_sweep *sweep, struct results_error *error)
+{
+	struct results_file *old = results_open(path, error);
+	const struct table_schema *schema = NULL;
+	const struct block *runs = old == NULL ? NULL : results_table(old, TABLE_RUNS, &schema, error);
+	if (runs == NULL || !has_numbers(schema)) {
+		if (error->text[0] == '\0') {
+			snprintf(error->text, sizeof(error->text), "cannot read %.400s: it has no valid table `runs`", path);
+		}
+		results_close(old);
 		return NULL;
 	}
 	struct extension *it = memory_zeroed(1, sizeof(*it));
-	*it = (struct extension){.old = old, .file = file, .schemas = schemas};
-	const char *text = results_header(old)->scenario;
-	struct diagnostics *diagnostics = diagnostics_create();
-	struct scenario_file *old_file = scenario_parse(text, strlen(text), path, directory, NULL, 0, diagnostics);
-	diagnostics_destroy(diagnostics);
-	bool holds = old_file != NULL &&
-		scenario_point(old_file, 0)->replications <= scenario_point(file, 0)->replications &&
-		scenario_n_points(old_file) <= scenario_n_points(file);
-	if (holds) {
-		it->points = map_points(old_file, file);
-		holds = it->points != NULL;
+	*it = (struct extension){.old = old, .sweep = *sweep, .runs = runs, .fit = {results_header(old), runs->n_rows}};
+	it->new_runs = memory_zeroed(runs->n_rows, sizeof(*it->new_runs));
+	const char *other_table = NULL;
+	for (enum table_id i = 0; i < TABLES_MAX; i++) {
+		if (!map_columns(it, i)) {
+			other_table = schema_name(&sweep->schemas->tables[i], i);
+		}
 	}
-	for (int i = 0; i < TABLES_MAX && holds; i++) {
-		holds = map_columns(it, i);
-	}
-	scenario_close(old_file);
-	if (!holds) {
-		extension_close(it);
-		return NULL;
+	if (sweep->header != NULL) {
+		place_runs(it, other_table);
+	} else {
+		place_shard(it, other_table);
 	}
 	return it;
+}
+
+const struct extension_fit *extension_fit(const struct extension *it)
+{
+	return &it->fit;
 }
 
 void extension_close(struct extension *it)
@@ -163,7 +241,7 @@ void extension_close(struct extension *it)
 		block_finish(&it->cursors[i].block);
 		free(it->cursors[i].columns);
 	}
-	free(it->points);
+	free(it->new_runs);
 	results_close(it->old);
 	free(it);
 }
@@ -195,62 +273,77 @@ static union cell cell_of(const struct cursor *cursor, int column)
 	return block_get(&cursor->block, cursor->schema, cursor->at, (size_t)column);
 }
 
-/* Copies the rows of one old run from a table, under the run's new number. */
-static bool copy_table(struct extension *it, enum table_id table, int64_t old_run, const struct run_request *request,
-	struct block *into, struct results_error *error)
+/* Fills the cells that the cursor's row gets from the sweep. */
+static void renew_cells(const struct extension *it, enum table_id table, uint64_t run, union cell *cells)
+{
+	const struct table_schema *schema = &it->sweep.schemas->tables[table];
+	const uint64_t n_replications = (uint64_t)scenario_point(it->sweep.file, 0)->replications;
+	const struct run_request request = {.file = it->sweep.file,
+		.schemas = it->sweep.schemas,
+		.point = run / n_replications,
+		.replication = run % n_replications};
+	for (size_t i = 0; i < schema->n_columns; i++) {
+		if (it->cursors[table].columns[i] < 0) {
+			absent_cell(request.schemas, table, i, scenario_point(request.file, request.point), &cells[i]);
+		}
+	}
+	cells[schema_find(schema, "run")].integer = (int64_t)run;
+	if (table == TABLE_RUNS) {
+		run_row_begin(&request, cells);
+	}
+}
+
+/* Copies the rows of one old run from a table, under the run's new number. With RUN_NONE, it skips them. */
+static bool copy_table(struct extension *it, enum table_id table, int64_t old_run, uint64_t new_run, struct block *into,
+	struct results_error *error)
 {
 	struct cursor *cursor = &it->cursors[table];
-	const struct table_schema *schema = &it->schemas->tables[table];
+	const struct table_schema *schema = &it->sweep.schemas->tables[table];
+	const int run = cursor->schema == NULL ? -1 : schema_find(cursor->schema, "run");
 	union cell *cells = memory_zeroed(schema->n_columns, sizeof(*cells));
-	int run = cursor->schema == NULL ? -1 : schema_find(cursor->schema, "run");
-	while (run >= 0 && row_is_there(it, table, error) && cell_of(cursor, run).integer == old_run) {
+	for (; run >= 0 && row_is_there(it, table, error) && cell_of(cursor, run).integer == old_run; cursor->at++) {
+		if (new_run == RUN_NONE) {
+			continue;
+		}
 		for (size_t i = 0; i < schema->n_columns; i++) {
 			if (cursor->columns[i] >= 0) {
 				cells[i] = cell_of(cursor, cursor->columns[i]);
 			}
-			if (strcmp(schema->columns[i].name, "run") == 0) {
-				cells[i].integer = (int64_t)run_index(request);
-			}
 		}
-		if (table == TABLE_RUNS) {
-			run_row_begin(request, cells);
+		if (it->sweep.header != NULL) {
+			renew_cells(it, table, new_run, cells);
 		}
 		block_append(into, schema, cells);
-		cursor->at++;
 	}
 	free(cells);
 	return error->text[0] == '\0';
 }
 
-int64_t extension_copy(struct extension *it, struct journal *journal, bool failed_too, struct results_error *error)
+static bool is_wanted(const struct extension *it, size_t row, const struct journal *journal)
+{
+	if (it->new_runs[row] == RUN_NONE || journal_holds(journal, it->new_runs[row])) {
+		return false;
+	}
+	return it->sweep.header == NULL || verdict_of_row(it->runs, it->cursors[TABLE_RUNS].schema, row) != VERDICT_FAILED;
+}
+
+int64_t extension_copy(struct extension *it, struct journal *journal, struct results_error *error)
 {
 	error->text[0] = '\0';
 	int64_t n_copied = 0;
-	struct cursor *runs = &it->cursors[TABLE_RUNS];
-	int run = schema_find(runs->schema, "run"), point = schema_find(runs->schema, "point"),
-		replication = schema_find(runs->schema, "replication");
-	while (row_is_there(it, TABLE_RUNS, error)) {
-		struct run_request request = {
-			.file = it->file,
-			.schemas = it->schemas,
-			.point = it->points[cell_of(runs, point).integer],
-			.replication = (uint64_t)cell_of(runs, replication).integer,
-		};
-		int64_t old_run = cell_of(runs, run).integer;
-		bool failed = verdict_of_row(&runs->block, runs->schema, runs->at) == VERDICT_FAILED;
+	bool good = true;
+	for (size_t row = 0; row < it->runs->n_rows && it->fit.n_fitting > 0 && good; row++) {
+		const uint64_t new_run = is_wanted(it, row, journal) ? it->new_runs[row] : RUN_NONE;
+		const int64_t old_run = (int64_t)number_in(it, row, "run");
 		struct run_blocks blocks = {0};
-		bool good = true;
-		for (int i = 0; i < TABLES_MAX && good; i++) {
-			good = copy_table(it, i, old_run, &request, &blocks.tables[i], error);
+		for (enum table_id i = 0; i < TABLES_MAX && good; i++) {
+			good = copy_table(it, i, old_run, new_run, &blocks.tables[i], error);
 		}
-		if (good && (failed_too || !failed) && !journal_holds(journal, run_index(&request))) {
-			good = journal_append(journal, run_index(&request), &blocks, error);
+		if (good && new_run != RUN_NONE) {
+			good = journal_append(journal, new_run, &blocks, error);
 			n_copied++;
 		}
 		run_blocks_finish(&blocks);
-		if (!good) {
-			break;
-		}
 	}
-	return error->text[0] == '\0' ? n_copied : -1;
+	return good ? n_copied : -1;
 }

@@ -331,8 +331,8 @@ TEST(gives_no_work_up_silently)
 	expect("$SYNOD run small.yaml -q -o w.h5 && cp w.h5 w.copy", 0, "results: w.h5");
 	expect("$SYNOD run small.yaml -q -o w.h5", 0, "already complete");
 	expect("$SYNOD run small.yaml -q -o w.h5 --set seed=2", 2,
-		"w.h5: it is the finished result of a scenario with another value of `seed`; name another file, or "
-		"replace it with --force");
+		"w.h5: it is the finished result of a scenario with another value of `seed`; name another file "
+		"(`synod run --reuse` takes the fitting runs of this one), or replace it with --force");
 	expect("cmp w.h5 w.copy", 0, NULL);
 	expect("$SYNOD run small.yaml -q -o w.h5 --set seed=2 --force", 0, "results: w.h5");
 	expect("$SYNOD show w.h5 --scenario", 0, "seed: 2");
@@ -403,7 +403,7 @@ TEST(a_result_belongs_to_its_files)
 		write_file(rows[i].file, rows[i].then);
 #define FILES_RUN "$SYNOD run small.yaml --allow-external -q --set sweep=none --set \"$SET\" "
 		expect("for i in 1 2; do " FILES_RUN "-o i.h5 --force > out.txt; done; " FILES_RUN "-o i.h5", i == 3,
-			"already complete");
+			i == 3 ? "runs failed" : "already complete"); /* a failed program is started again */
 		expect(FILES_RUN "-o 0.h5 --force --shard 0/2 > out.txt; $SYNOD verify i.h5 --allow-external", 0, "reproduced");
 		expect("$SYNOD show i.h5 | grep -c '^inputs   [0-9a-f]\\{32\\}  '", 0, "1\n");
 		write_file(rows[i].file, rows[i].now);
@@ -425,7 +425,7 @@ TEST(refuses_damage)
 	for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++) {
 		char command[256];
 		snprintf(command, sizeof(command),
-			"cp good.h5 d.h5 && printf x | dd of=d.h5 bs=1 seek=%zu conv=notrunc 2> dd.txt; $SYNOD %s", 700 + 777 * i,
+			"cp good.h5 d.h5 && printf '~' | dd of=d.h5 bs=1 seek=%zu conv=notrunc 2> dd.txt; $SYNOD %s", 700 + 777 * i,
 			commands[i]);
 		expect(command, 3, "cannot read d.h5: it is damaged or incomplete, or another program has changed it");
 	}

@@ -64,7 +64,7 @@ TEST(the_runs_of_a_journal_are_saved_and_completed)
 	expect("$SYNOD run j.yaml -q -o whole.h5 && mkdir j.h5.partial && $SYNOD run j.yaml -q -j 1 -o j.h5", 3, NULL);
 	expect("truncate -s -500 j.h5.journal && cp j.h5.journal before && $SYNOD merge --partial j.h5.journal -o saved.h5",
 		0, "5 runs of the unfinished sweep");
-	expect("$SYNOD run j.yaml --set title=New -q -o j.h5", 2, "`synod merge --partial JOURNAL -o NEW.h5` and run");
+	expect("$SYNOD run j.yaml --set title=New -q -o j.h5", 2, "JOURNAL -o SAVED.h5`, and run with `--reuse SAVED.h5`");
 	expect("cp saved.h5 new.h5 && $SYNOD run j.yaml --set title=New -q -o new.h5", 0, "5 of 6 runs are reused");
 	expect("$SYNOD verify saved.h5", 2, "lacks some runs");
 	expect("$SYNOD merge --partial j.h5.journal -o j.h5", 2, "name another file");

@@ -31,6 +31,9 @@ test('python/continued_runs', find_program('../laws/continued_runs.py'), args: '
 # `./dev law differences` tries 500 pairs.
 test('python/differences', find_program('../laws/test_differences.py'), args: '33', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)
+# `./dev law histories` tries 300 histories.
+test('python/histories', find_program('../laws/test_histories.py'), args: '15', suite: 'python', timeout: 120,
+  env: python_environment, depends: synod)
 # `./dev worst` tries 1,000 scenarios.
 test('python/worst_case', find_program('../laws/test_worst_case.py'), args: '24', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)

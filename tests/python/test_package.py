@@ -177,6 +177,20 @@ class Package(Case):
                                   "workload: {kind: readings, data: commands.csv, target: commands}}")
         self.assertLess(synod.run("s.yaml", predictor=Ridge(alpha=1e-9)).runs["mae"][0], 1e-6)
 
+    def test_reuse_takes_runs_with_frames_and_functions(self):
+        def counted(values):
+            with open(log, "a") as file:
+                file.write("x")
+            return values[0]
+        log = os.path.abspath("calls.log")
+        frame = pandas.DataFrame({name: [1.5, 2.5] for name in ("a", "b", "c", "d", "truth")})
+        scenario = {"protocol": "pbft", "workload": {"kind": "readings", "data": frame}, "aggregator": counted}
+        first = synod.run(scenario, output="first.h5")
+        n_calls = Path(log).stat().st_size
+        second = synod.run(scenario, replications=2, reuse=first)
+        both = synod.run(scenario, replications=2, reuse=("first.h5", second), output="both.h5")
+        self.assertEqual((len(both.runs), Path(log).stat().st_size), (2, 2 * n_calls))
+
     def test_an_interrupt_keeps_finished_runs(self):
         """The second run waits in its program, until the progress bar is shown and interrupts the call."""
         Path("p.sh").write_text('echo >>started; while read -r _; do [ "$(wc -l <started)" != 2 ] || sleep 60\n'
@@ -186,7 +200,8 @@ class Package(Case):
 
         class Screen(io.StringIO):
             def write(self, text):
-                if "1 of 2 runs" in text and not self.getvalue().endswith("!"):
+                have_started = Path("started").exists() and Path("started").read_text() == "\n\n"
+                if "1 of 2 runs" in text and have_started and not self.getvalue().endswith("!"):
                     super().write("!")
                     raise KeyboardInterrupt
         with mock.patch("sys.stderr", Screen()), self.assertRaises(KeyboardInterrupt):

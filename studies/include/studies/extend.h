@@ -1,23 +1,39 @@
-/* Extends a finished sweep by more replications, more points, or both.
+/* Takes the runs of an earlier result into a sweep.
  *
- * A run depends only on its settings and its replication. The runs of the finished result are therefore valid
- * in the larger sweep, except for their numbers and the columns of swept keys. */
+ * A run depends only on its replication, its point's identity and the program (results/same_runs.h). Its rows are therefore
+ * valid in each sweep with such a point, except for the run's number, the swept keys, and the columns of other points. Only
+ * stored facts decide, and the earlier result's scenario is never read. */
 #ifndef LAB_EXTEND_H
 #define LAB_EXTEND_H
 
-#include "lab/run.h"
+#include "studies/run_all.h"
 
 struct extension;
 
-/* Opens the result at `path` if the sweep of `file` contains all its runs. `directory`: the start of relative
- * paths in the result's scenario. NULL if a run is missing or the result cannot be read. */
-struct extension *extension_open(
-	const char *path, const char *directory, const struct scenario_file *file, const struct run_schemas *schemas);
-void extension_close(struct extension *extension);
+/* The sweep that takes the runs. It must outlive the extension. */
+struct wanted_sweep {
+	const struct scenario_file *file;
+	const struct run_schemas *schemas;
+	const struct results_header *header; /* NULL: the result is a shard of this sweep, whose rows stay as they are */
+	struct shard shard;
+};
 
-/* Copies all runs that the journal does not contain, and failed ones only with `failed_too`. Returns their
- * number, or -1 with `error`. */
-int64_t extension_copy(
-	struct extension *extension, struct journal *journal, bool failed_too, struct results_error *error);
+#define MISFIT_BYTES 256
+
+struct extension_fit {
+	const struct results_header *header; /* of the earlier result */
+	uint64_t n_runs, n_fitting;
+	char cause[MISFIT_BYTES]; /* why the first of the other runs does not fit, as a clause; otherwise empty */
+	bool is_by_columns;       /* that run belongs to the sweep, but has other columns */
+};
+
+/* Opens a result and finds its fitting runs, in O(points · log points + runs). NULL: it cannot be read, see `error`. */
+struct extension *extension_open(const char *path, const struct wanted_sweep *sweep, struct results_error *error);
+void extension_close(struct extension *extension);
+const struct extension_fit *extension_fit(const struct extension *extension);
+
+/* Copies the fitting runs that the journal lacks, and failed ones only from a shard. Returns their number, or -1 with
+ * `error`. */
+int64_t extension_copy(struct extension *extension, struct journal *journal, struct results_error *error);
 
 #endif

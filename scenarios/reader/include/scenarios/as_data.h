@@ -30,10 +30,17 @@ struct setting_visitor {
 	void *context;
 };
 
-/* Visits the settings that scenario_print prints, under dotted keys. The name of a plugin is always under `kind`. */
-void scenario_visit_point(const struct scenario_file *file, size_t point, const struct setting_visitor *visitor);
+/* Visits the settings that scenario_print prints, under dotted keys. The name of a plugin is always under `kind`.
+ * Also writes the point's identity, a hash of its settings and files. Two points with one identity have the same runs in the
+ * same build of synod. It is empty if the point reads a pipe. */
+void scenario_visit_point(
+	const struct scenario_file *file, size_t point, const struct setting_visitor *visitor, char identity[33]);
+/* The name of a program's file that has changed since scenario_inputs was first called; NULL: none. */
+const char *scenario_changed_program(const struct scenario_file *file);
 /* Visits `label.KEY`, the swept values for people. A sample that no table lists has these only for maps. */
 void scenario_visit_labels(const struct scenario_file *file, size_t point, const struct setting_visitor *visitor);
+#define ZIPPED_KEY "summary.zip" /* the lists that a table of points stands for, as a value of `zip` */
+
 /* Visits the keys that belong to no point, such as `panels.0.kpi`, the design of the sweep, and the notes on its points. */
 void scenario_visit_study(const struct scenario_file *file, const struct setting_visitor *visitor);
 /* Visits the key `claims` of a YAML file, and ignores its other keys. False: see `diagnostics`. */

@@ -1,0 +1,198 @@
+#include "earlier_runs.h"
+#include "module_notes.h"
+
+#include "results/verdict.h"
+#include "scenarios/as_data.h"
+
+static bool starts_programs(const struct scenario_file *file)
+{
+	for (size_t i = 0; i < scenario_n_points(file); i++) {
+		if (scenario_command(scenario_point(file, i), 0) != NULL) {
+			return true;
+		}
+	}
+	return false;
+}
+
+void note_unchecked_files(const struct scenario_file *file)
+{
+	if (starts_programs(file)) {
+		fputs("synod: note: files that a program reads were not checked for changes, unless its `command` names them\n",
+			stderr);
+	}
+}
+
+static bool has_failed_runs(const char *path)
+{
+	struct results_error error = {0};
+	struct results_file *results = results_open(path, &error);
+	const struct table_schema *schema;
+	const struct block *runs = results == NULL ? NULL : results_table(results, TABLE_RUNS, &schema, &error);
+	bool has = false;
+	for (size_t row = 0; runs != NULL && row < runs->n_rows; row++) {
+		has |= verdict_of_row(runs, schema, row) == VERDICT_FAILED;
+	}
+	results_close(results);
+	return has;
+}
+
+bool is_complete(const struct earlier_request *request)
+{
+	struct results_error error;
+	const char *output = request->output;
+	if (output == NULL || results_begun(output) ||
+		results_find(output, request->sweep.header, request->force, &error) != FOUND_FINISHED) {
+		return false;
+	}
+	return !starts_programs(request->sweep.file) || !has_failed_runs(output);
+}
+
+/* Opens the existing result if the sweep contains all its runs. Otherwise `refusal` may get a more exact cause. */
+static struct extension *open_extended(const struct earlier_request *request, struct results_error *refusal)
+{
+	struct results_error error = {0};
+	struct extension *extension = extension_open(request->output, &request->sweep, &error);
+	if (extension == NULL) {
+		*refusal = error;
+		return NULL;
+	}
+	const struct extension_fit *fit = extension_fit(extension);
+	if (fit->n_fitting == fit->n_runs) {
+		return extension;
+	}
+	if (fit->is_by_columns || refusal->text[0] == '\0') {
+		refusal->other = true;
+		snprintf(refusal->text, sizeof(refusal->text),
+			"cannot extend %.150s: %s; name another file, or replace it with --force", request->output, fit->cause);
+	}
+	extension_close(extension);
+	return NULL;
+}
+
+/* Opens the journal beside the output, and the result to extend, if there is one. NULL: see `error`. */
+static struct journal *open_beside(
+	const struct earlier_request *request, struct extension **extended, struct results_error *error)
+{
+	const char *output = request->output;
+	const enum results_found found = results_find(output, request->sweep.header, request->force, error);
+	const bool is_other = found == FOUND_OTHER_SCENARIO || found == FOUND_OTHER_INPUTS;
+	/* A shard only contains runs of its own sweep. */
+	if (found == FOUND_FINISHED || found == FOUND_PART || (is_other && request->sweep.shard.count == 0)) {
+		*extended = open_extended(request, error);
+	}
+	/* An unfinished sweep beside another result was either started with --force or extends that result. */
+	const bool is_free = found == FOUND_NOTHING || *extended != NULL || results_begun(output);
+	if (found == FOUND_FOREIGN || !is_free) {
+		complain("%s%s", error->text, found == FOUND_UNREADABLE ? "; --force replaces it" : "");
+		return NULL;
+	}
+	struct journal *journal = journal_open(
+		output, request->sweep.header, request->sweep.schemas->tables, request->n_runs, !request->force, error);
+	if (journal == NULL) {
+		complain("%s", error->text);
+	} else if (!journal_is_locked(journal)) {
+		fprintf(stderr, "synod: note: the file system of %s has no locks: make sure that no other synod writes there\n",
+			output);
+	}
+	return journal;
+}
+
+/* The warnings on modules belong to the runs, so they come along. */
+static int64_t copy_runs(struct extension *earlier, struct journal *journal, struct results_error *error)
+{
+	if (extension_fit(earlier)->n_fitting > 0) {
+		module_notes_keep(extension_fit(earlier)->header);
+	}
+	return extension_copy(earlier, journal, error);
+}
+
+static bool extend(const struct earlier_request *request, struct extension *extended, struct journal *journal,
+	struct results_error *error)
+{
+	const int64_t n = copy_runs(extended, journal, error);
+	if (n > 0) {
+		const uint64_t n_all = (uint64_t)n > request->n_needed ? (uint64_t)n : request->n_needed;
+		fprintf(stderr, "synod: extending %s: %lld of %llu runs are reused\n", request->output, (long long)n,
+			(unsigned long long)n_all);
+	}
+	return n >= 0;
+}
+
+static void tell_of_reuse(const char *path, const struct extension_fit *fit, int64_t n_copied)
+{
+	if (n_copied > 0) {
+		fprintf(stderr, "synod: %s: %lld of its %llu runs are reused%s%s\n", path, (long long)n_copied,
+			(unsigned long long)fit->n_runs, fit->is_by_columns ? ", and not more, since " : "",
+			fit->is_by_columns ? fit->cause : "");
+		return;
+	}
+	const char *cause = fit->n_runs == 0 ? "it has none" : fit->cause;
+	fprintf(stderr, "synod: note: no run of %s is reused, since %s\n", path,
+		fit->n_fitting > 0 ? "its fitting runs have failed or are there already" : cause);
+}
+
+/* Without a journal, it only checks that the files can be read. One file is open at a time, since there may be many shards. */
+static bool reuse_all(const struct earlier_request *request, struct journal *journal, struct results_error *error)
+{
+	bool good = true;
+	for (size_t i = 0; i < request->reuse->n && good; i++) {
+		const char *path = request->reuse->values[i];
+		*error = (struct results_error){0};
+		struct extension *earlier = extension_open(path, &request->sweep, error);
+		const int64_t n = earlier == NULL || journal == NULL ? 0 : copy_runs(earlier, journal, error);
+		good = earlier != NULL && n >= 0;
+		if (good && journal != NULL) {
+			tell_of_reuse(path, extension_fit(earlier), n);
+		}
+		extension_close(earlier);
+	}
+	return good;
+}
+
+static bool fill(const struct earlier_request *request, struct extension *extended, struct journal *journal,
+	struct results_error *error)
+{
+	const uint64_t n_held = journal_count(journal);
+	if (n_held > 0) {
+		fprintf(stderr, "synod: continuing %s: %llu of %llu runs are complete\n", request->output,
+			(unsigned long long)n_held, (unsigned long long)request->n_needed);
+	}
+	if ((extended != NULL && !extend(request, extended, journal, error)) || !reuse_all(request, journal, error)) {
+		return false;
+	}
+	if (journal_count(journal) > n_held && scenario_has_claims(request->sweep.file)) {
+		fputs("synod: if you chose a claim after seeing these runs, test it with another seed\n", stderr);
+	}
+	if (journal_count(journal) > 0) {
+		note_unchecked_files(request->sweep.file);
+	}
+	return true;
+}
+
+int take_earlier_runs(const struct earlier_request *request, struct journal **journal)
+{
+	struct results_error error = {0};
+	struct extension *extended = NULL;
+	*journal = NULL;
+	if (!reuse_all(request, NULL, &error)) {
+		complain("%s", error.text);
+	} else if (request->output != NULL) {
+		*journal = open_beside(request, &extended, &error);
+	} else {
+		*journal = journal_open_nameless(
+			-1, request->sweep.header, request->sweep.schemas->tables, request->n_runs, &error);
+		if (*journal == NULL) {
+			complain("%s", error.text);
+		}
+	}
+	if (*journal != NULL && !fill(request, extended, *journal, &error)) {
+		complain("%s", error.text);
+		journal_close(*journal);
+		*journal = NULL;
+	}
+	extension_close(extended);
+	if (*journal != NULL) {
+		return -1;
+	}
+	return error.other ? EXIT_USAGE : EXIT_ENVIRONMENT;
+}

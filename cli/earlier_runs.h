@@ -1,0 +1,27 @@
+/* The runs that `synod run` need not simulate: those of an interrupted sweep, of the result that it extends, and of `--reuse`. */
+#ifndef CLI_EARLIER_RUNS_H
+#define CLI_EARLIER_RUNS_H
+
+#include "command.h"
+
+#include "studies/extend.h"
+
+struct earlier_request {
+	struct wanted_sweep sweep;
+	const char *output;        /* NULL: no result file */
+	uint64_t n_runs, n_needed; /* of the sweep, and the most that a search takes */
+	bool force;
+	const struct option_values *reuse;
+};
+
+/* Is the output the complete result of this sweep? It is not if a program has failed, perhaps by accident. */
+bool is_complete(const struct earlier_request *request);
+
+/* Opens the journal, and fills it with all earlier runs. It continues an unfinished sweep, and extends a finished part of this
+ * sweep. Without `force`, it never replaces other results. Returns the exit status, or -1 to continue. */
+int take_earlier_runs(const struct earlier_request *request, struct journal **journal);
+
+/* Warns that earlier runs may depend on further files, if the scenario starts programs. */
+void note_unchecked_files(const struct scenario_file *file);
+
+#endif

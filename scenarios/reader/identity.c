@@ -1,0 +1,126 @@
+#include "identity.h"
+
+#include "input_digests.h"
+#include "params.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <xxhash.h>
+
+#define KEPT_HASH_DIGITS 12 /* in the names that the Python package gives to its files */
+
+static void add_bytes(struct transcript *transcript, const void *bytes, size_t n)
+{
+	const XXH128_hash_t hash = XXH3_128bits_withSeed(bytes, n, transcript->low);
+	transcript->low = hash.low64;
+	transcript->high += hash.high64;
+}
+
+/* Does the text begin with a file's name such as data-0123456789ab.csv? */
+static bool is_named_by_content(const char *name)
+{
+	const size_t n = strcspn(name, "./ ");
+	return name[n] == '.' && n > KEPT_HASH_DIGITS && name[n - KEPT_HASH_DIGITS - 1] == '-' &&
+		strspn(name + n - KEPT_HASH_DIGITS, "0123456789abcdef") == KEPT_HASH_DIGITS;
+}
+
+/* The Python package keeps tables and code in a folder beside each result, under names that follow from their content. That
+ * folder is left out, so that another result can reuse the runs. */
+static void add_text(struct transcript *transcript, const char *text)
+{
+	for (const char *slash = strchr(text, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
+		if (is_named_by_content(slash + 1)) {
+			const char *folder = slash;
+			while (folder > text && strchr(" '\"=", folder[-1]) == NULL) {
+				folder--;
+			}
+			add_bytes(transcript, text, (size_t)(folder - text));
+			text = slash + 1;
+		}
+	}
+	add_bytes(transcript, text, strlen(text));
+}
+
+static void add_tree(struct transcript *transcript, const struct tree *tree)
+{
+	struct text text = {0};
+	if (tree != NULL) {
+		tree_emit_flow(tree, &text);
+	}
+	add_text(transcript, text.n > 0 ? text.bytes : "");
+	text_free(&text);
+}
+
+struct transcript_sink {
+	struct content_sink sink;
+	struct transcript *transcript;
+};
+
+static void add_content(struct content_sink *sink, const void *bytes, size_t n)
+{
+	add_bytes(((struct transcript_sink *)sink)->transcript, bytes, n);
+}
+
+void transcript_restart(struct reader *reader)
+{
+	const bool rules[] = {reader->plain_timeouts, reader->rules_of_0_9, reader->rules_of_1_0, reader->rules_of_1_1};
+	reader->transcript = (struct transcript){0};
+	add_bytes(&reader->transcript, rules, sizeof(rules));
+}
+
+void transcript_add_map(struct transcript *transcript, const struct tree *map, const char *kind)
+{
+	add_text(transcript, kind == NULL ? "" : kind);
+	add_tree(transcript, tree_get(map, "columns"));
+	add_tree(transcript, tree_get(map, "form"));
+}
+
+void transcript_add_value(
+	struct transcript *transcript, const struct param *param, const struct tree *value, const void *at)
+{
+	add_bytes(transcript, param->name, strlen(param->name));
+	if (param->kind == PARAM_PLUGIN || param->kind == PARAM_PLUGINS) {
+		return; /* their own maps have been added */
+	}
+	/* A file counts by its name in the scenario, since its path depends on the current folder. */
+	const bool names_file = param->kind == PARAM_PATH || param_kinds[param->kind].storage == STORED_TABLE;
+	if (value == NULL || names_file || (param->flags & PARAM_COMMAND) != 0) {
+		add_tree(transcript, value);
+	} else {
+		param_content(param, at, &(struct transcript_sink){{add_content}, transcript}.sink);
+	}
+}
+
+void transcript_add_setting(struct transcript *transcript, const char *key, const char *value)
+{
+	if (value[0] != '\0' && !is_key_of_study(key)) {
+		add_bytes(transcript, key, strlen(key));
+		add_text(transcript, value);
+	}
+}
+
+bool is_key_of_study(const char *key)
+{
+	return strncmp(key, "replications", strlen("replications")) == 0 ||
+		is_one_of(key, "title|compress|skip_unfit|plain_numbers");
+}
+
+void identity_write(const struct point_reading *reading, const struct inputs *inputs, char identity[33])
+{
+	struct transcript sum = reading->transcript;
+	identity[0] = '\0';
+	/* The order of the files depends on the reader's caches, so their hashes are added up. */
+	for (size_t i = reading->first_use; i < reading->end_use; i++) {
+		struct input *input = &inputs->all[inputs->uses[i]];
+		if (strcmp(input_digest(input), DIGEST_OF_PIPE) == 0) {
+			return;
+		}
+		struct transcript file = {0};
+		add_text(&file, input->name);
+		add_text(&file, input_digest(input));
+		sum.low += file.low;
+		sum.high += file.high;
+	}
+	snprintf(identity, 33, "%016" PRIx64 "%016" PRIx64, sum.high, sum.low);
+}

@@ -1,0 +1,191 @@
+/* A result holds the runs that its scenario describes: extensions, merges and `--reuse` after edits. The law
+ * tests/laws/test_histories.py draws whole histories. */
+#include "program.h"
+
+#define PARCELS "validators: 4\nprotocol: raft\nworkload: dimweight\nstop: {items: 5}\n"
+#define REQUESTS "validators: 4\nworkload: requests\nstop: {items: 5}\n"
+#define RUN "$SYNOD run -q --no-table "
+/* Compares all.h5 with a fresh run of the same options. */
+#define IS_FRESH(options) " && " RUN options " --force -o fresh.h5 && cmp all.h5 fresh.h5"
+
+static void write_scripts(void)
+{
+	write_file("first.lua", "function aggregate(values) return values[1] end\n");
+	write_file("last.lua", "function aggregate(values) return values[#values] + 1 end\n");
+	write_file("arms.yaml", PARCELS "replications: 2\nsweep: {aggregator: [first.lua, last.lua]}\n");
+	expect("rm -f all.h5 && " RUN "arms.yaml --force -o old.h5", 0, NULL);
+}
+
+TEST(scripts_without_parameters_keep_their_own_runs)
+{
+	write_scripts();
+	expect("cp old.h5 all.h5 && echo '# more' >>arms.yaml && " RUN "arms.yaml -o all.h5" IS_FRESH("arms.yaml"), 0,
+		"4 of 4 runs are reused");
+	expect("$SYNOD show all.h5 --settings", 0, "aggregator.file\tlast.lua\t1\n");
+	expect(RUN "arms.yaml --set 'sweep.aggregator=[last.lua, first.lua]' --force -o turned.h5 && "
+			   "$SYNOD diff old.h5 turned.h5 --common",
+		0, NULL);
+	expect(RUN "arms.yaml --set aggregator=first.lua --force -o one.h5 && " RUN
+			   "arms.yaml --set aggregator=last.lua -o one.h5",
+		2, "another value of `aggregator.file`");
+}
+
+TEST(only_the_mended_arm_runs_again)
+{
+	write_scripts();
+	write_file("last.lua", "function aggregate(values) return values[#values] end\n");
+	expect("cp old.h5 copy.h5 && " RUN "arms.yaml -o old.h5", 2, "name another file (`synod run --reuse`");
+	expect(RUN "arms.yaml --reuse old.h5 -o all.h5" IS_FRESH("arms.yaml") " && cmp old.h5 copy.h5", 0,
+		"old.h5: 2 of its 4 runs are reused");
+	expect("$SYNOD run -q arms.yaml --reuse all.h5", 0, "all.h5: 4 of its 4 runs are reused");
+	expect(RUN "arms.yaml --reuse old.h5 --force -o old.h5", 2, "the same command reads this file");
+}
+
+TEST(a_file_that_gives_nothing_is_named_with_the_cause)
+{
+	write_scripts();
+	expect(RUN "arms.yaml --set seed=2 --set 'sweep.aggregator=[first.lua, mean]' --reuse old.h5", 0,
+		"no run of old.h5 is reused, since it is a result of a scenario with another value of `seed`");
+	expect("cp first.lua renamed.lua && " RUN "arms.yaml --set aggregator=renamed.lua --reuse old.h5", 0,
+		"another value of `aggregator.file`");
+	expect(RUN "arms.yaml --set defaults=1.0 --reuse old.h5", 0, "no run of old.h5 is reused");
+	expect(RUN "arms.yaml --reuse old.h5 --reuse old.h5", 0, "or are there already");
+	expect("echo >>first.lua && " RUN "arms.yaml --set aggregator=first.lua --reuse old.h5", 0,
+		"since first.lua has changed since it was made");
+}
+
+TEST(a_damaged_file_is_refused_before_any_run)
+{
+	write_scripts();
+	expect("head -c 3000 old.h5 >cut.h5 && " RUN "arms.yaml --reuse old.h5 --reuse cut.h5 -o all.h5", 3,
+		"cannot read cut.h5: it is damaged");
+	assert_false(exists("all.h5"));
+	assert_false(exists("all.h5.journal"));
+}
+
+TEST(shards_get_more_replications)
+{
+	write_scripts();
+	expect("for i in 0 1; do " RUN "arms.yaml --force --shard $i/2 -o a$i.h5 || exit; done; for i in 0 1; do " RUN
+		   "arms.yaml --set replications=4 --force --shard $i/2 --reuse a0.h5 --reuse a1.h5 -o b$i.h5 || exit; done; "
+		   "$SYNOD merge b0.h5 b1.h5 -o all.h5" IS_FRESH("arms.yaml --set replications=4"),
+		0, "a1.h5: 2 of its 2 runs are reused");
+}
+
+TEST(a_further_protocol_extends_a_sweep_unless_it_adds_kpis_at_all_points)
+{
+	write_file("some.yaml", REQUESTS "record: [series, leaders]\nsweep: {protocol: [none, raft]}\n");
+#define WITH(protocol) "some.yaml --set 'sweep.protocol=[none, " protocol ", raft]'"
+	expect(RUN "some.yaml --force -o old.h5 && cp old.h5 all.h5 && " RUN WITH("bullshark") " -o all.h5" IS_FRESH(
+			   WITH("bullshark")),
+		0, "2 of 3 runs are reused");
+	expect(RUN WITH("authority") " -o old.h5", 2, "this sweep measures further KPIs at all its points");
+}
+
+TEST(the_rules_of_a_release_belong_to_a_run)
+{
+	write_file("rules.yaml", REQUESTS "protocol: pbft\ndefaults: 1.0\n");
+	expect(RUN "rules.yaml --force -o old.h5 && " RUN "old.h5 --force -o new.h5", 0, NULL);
+	expect(RUN "old.h5 --set defaults=1.2 -o new.h5", 2, "cannot write new.h5");
+	expect("$SYNOD check rules.yaml", 0, "\ndefaults: 1.0\n");
+}
+
+TEST(an_own_copy_of_a_library_is_a_change)
+{
+	write_file("own.yaml", REQUESTS "protocol: own.lua\n");
+	expect("cp $SOURCE/scenarios/lua/simplex.lua own.lua && " RUN "own.yaml -o own.h5 && " RUN
+		   "own.yaml --shard 0/2 -o own0.h5 && cp $SOURCE/scenarios/lua/blocks.lua . && " RUN
+		   "own.yaml --shard 1/2 -o own1.h5",
+		0, NULL);
+	expect(RUN "own.yaml -o own.h5", 2, "blocks.lua has changed");
+	expect(
+		"$SYNOD merge own0.h5 own1.h5 -o owns.h5; status=$?; rm blocks.lua; exit $status", 2, "blocks.lua has changed");
+}
+
+TEST(a_merge_needs_no_table_of_points)
+{
+	write_file("zip.yaml", "protocol: pbft\nworkload: requests\nstop: {items: 5}\nzip: points.csv\n");
+	write_file("points.csv", "validators,network.latency (ms)\n4,5\n7,2.5\n");
+	expect(RUN "zip.yaml -o whole.h5 && for i in 0 1; do " RUN "zip.yaml --shard $i/2 -o z$i.h5; done", 0, NULL);
+	write_file("points.csv", "validators\n10\n13\n16\n");
+	expect("$SYNOD merge z0.h5 z1.h5 -o z.h5 && cmp z.h5 whole.h5", 0, NULL);
+	expect("rm points.csv z.h5 && $SYNOD merge z0.h5 z1.h5 -o z.h5 && cmp z.h5 whole.h5", 0, NULL);
+}
+
+TEST(a_merge_derives_no_notes_from_other_settings)
+{
+	write_file("rows.yaml", "protocol: pbft\nworkload: {kind: readings, data: rows.csv}\nreplications: 2\n");
+	write_file("rows.csv", "a,b,c,d\n1.5,2.5,3.5,1.25\n2.5,1.5,2.25,1.75\n");
+	expect("for i in 0 1; do " RUN "rows.yaml --shard $i/2 -o r$i.h5; done", 0, NULL);
+	write_file("rows.csv", "a,b,c,d,e\n1.5,2.5,3.5,1.25,2.5\n");
+	expect("$SYNOD merge r0.h5 r1.h5 -o r.h5", 2, "rows.csv has changed since the runs of r0.h5");
+}
+
+/* The program counts its starts, does what `action` says, and gives each item the value 1. */
+static void write_program(const char *action)
+{
+	char text[600];
+	snprintf(text, sizeof(text),
+		"echo >>starts.log; %s\nwhile read -r _; do echo '{\"gradient\": [0], \"weights\": [0], \"loss\": 1}'; done\n",
+		action);
+	write_file("p.sh", text);
+	write_file("p.yaml",
+		"validators: 4\nprotocol: pbft\nreplications: 2\nstop: {items: 2}\n"
+		"workload: {kind: fltrain, data: synthetic, rows: 20, features: 1,\n"
+		"  model: {kind: external, command: sh p.sh flag, parameters: 1}}\n");
+	expect("rm -f p*.h5 starts.log; echo >flag", 0, NULL);
+}
+#define RUN_PROGRAM RUN "p.yaml --allow-external -j 1 "
+
+TEST(reused_runs_start_no_program)
+{
+	write_program("");
+	expect(RUN_PROGRAM "-o p.h5 && " RUN_PROGRAM "--set replications=3 --reuse p.h5 -o p3.h5 && wc -l <starts.log", 0,
+		"3\n");
+	expect(RUN_PROGRAM "-o p.h5", 0, "were not checked for changes");
+}
+
+TEST(a_run_whose_program_died_is_tried_again)
+{
+	write_program("[ \"$(wc -l <starts.log)\" != 2 ] || exit 1");
+	expect(RUN_PROGRAM "-o p.h5", 1, "1 of 2 runs failed");
+	expect(RUN_PROGRAM "-o p.h5 && " RUN_PROGRAM "-o p2.h5 && cmp p.h5 p2.h5", 0, "1 of 2 runs are reused");
+}
+
+TEST(a_program_that_changes_during_its_sweep_gets_a_stored_warning)
+{
+	write_program("echo 1 >flag");
+	expect(RUN_PROGRAM "-o p.h5", 0, "flag has changed during the sweep");
+	expect("$SYNOD show p.h5 --notes", 0, "flag has changed during the sweep");
+	expect("echo >flag && " RUN_PROGRAM "-o p.h5", 2, "a program changed during the sweep");
+	expect(RUN_PROGRAM "--reuse p.h5", 0, "no run of p.h5 is reused, since a program changed");
+	expect("for i in 0 1; do echo >flag; " RUN_PROGRAM "--shard $i/2 -o p$i.h5; done; "
+		   "$SYNOD merge p0.h5 p1.h5 -o pm.h5 >merged.txt 2>&1 && grep 'not checked' merged.txt",
+		0, NULL);
+	expect("$SYNOD show pm.h5 --notes", 0, "flag has changed during the sweep");
+}
+
+TEST(a_sample_also_takes_late_runs)
+{
+	write_program("[ \"$(wc -l <starts.log)\" != 6 ] || exit 1");
+	expect(RUN_PROGRAM "--set replications=6 -o p.h5", 1, "1 of 6 runs failed");
+	expect("$SYNOD verify p.h5 --allow-external --sample 2", 1, "not reproduced");
+}
+
+TEST(a_decimal_comma_is_no_absolute_tolerance)
+{
+	write_scripts();
+	expect("$SYNOD diff old.h5 old.h5 --tolerance 0,02", 2, "decimal comma");
+	expect("$SYNOD diff old.h5 old.h5 --tolerance 0,0.02", 0, NULL);
+}
+
+TEST(two_uncommitted_builds_have_two_names)
+{
+	expect("git init -q tree && mkdir tree/cli && cp $SOURCE/cli/source_name.sh tree/cli && cd tree && echo 1 >a.c && "
+		   "git add . && git -c user.name=a -c user.email=a@example.org commit -qm first && "
+		   "for edit in : 'echo 2 >a.c' 'echo 3 >a.c' 'echo 1 >b.c' 'echo 1 >notes.md'; do "
+		   "eval \"$edit\"; sh cli/source_name.sh; done | uniq | wc -l",
+		0, "4\n");
+}
+
+ALL_TESTS_WITH(make_folder, remove_folder);
