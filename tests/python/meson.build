@@ -34,6 +34,9 @@ test('python/differences', find_program('../laws/test_differences.py'), args: '3
 # `./dev law histories` tries 300 histories.
 test('python/histories', find_program('../laws/test_histories.py'), args: '15', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)
+# `./dev law printed` tries all scenarios.
+test('python/printed', find_program('../laws/test_printed.py'), args: '70', suite: 'python', timeout: 120,
+  env: python_environment, depends: synod)
 # `./dev worst` tries 1,000 scenarios.
 test('python/worst_case', find_program('../laws/test_worst_case.py'), args: '24', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)
