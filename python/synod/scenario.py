@@ -412,11 +412,13 @@ def arguments(scenario: Scenario, keys: Mapping[str, Any], folder: str | None = 
         raise TypeError(f"a scenario is a dict{example}, a path or a result, but not a {type(scenario).__name__}")
     scenario, keys = with_torch_models(scenario, keys)
     scenario, keys = prepared(with_rules(scenario)), prepared(with_rules(keys))
+    replaced = {}
     if isinstance(scenario, Mapping):
         sections = [scenario.get(name) for name in SWEEPS if name not in keys]
         swept = [key for section in sections if isinstance(section, Mapping) for key in section]
         added = {key: value for key, value in keys.items() if "." not in key and key not in swept}  # --set ends a sweep
         keys = {key: value for key, value in keys.items() if key not in added}
+        replaced = {key: scenario[key] for key in added if key in scenario and may_lose_keys(scenario[key], added[key])}
         scenario = {**scenario, **added}
     given = given_settings(scenario if isinstance(scenario, Mapping) else {}, keys)
     if not isinstance(scenario, Mapping) and any(is_estimator(value) for _, value in given):
@@ -430,7 +432,34 @@ def arguments(scenario: Scenario, keys: Mapping[str, Any], folder: str | None = 
     writer.prepare(is_whole=isinstance(scenario, Mapping))
     writer.note_sources()
     join_series(scenario, keys, writer)
-    return command_line(scenario, keys, writer)
+    words, text = command_line(scenario, keys, writer)
+    if replaced:
+        note_lost_keys(replaced, words, text)
+    return words, text
+
+
+def may_lose_keys(old: Any, new: Any) -> bool:
+    if not isinstance(old, Mapping):
+        return isinstance(new, Mapping) and "kind" not in new
+    return not isinstance(new, Mapping) or any(key not in new or may_lose_keys(old[key], new[key]) for key in old)
+
+
+def plain_part(value: Any) -> Any:
+    """A replaced value without its frames and models, which need no files for a mere check."""
+    if isinstance(value, Mapping):
+        parts = {str(key): plain_part(one) for key, one in value.items()}
+        return {key: one for key, one in parts.items() if one is not None}
+    return json.loads(json.dumps(value, default=lambda one: one.item() if getattr(one, "shape", None) == () else None))
+
+
+def note_lost_keys(replaced: Mapping[str, Any], words: list[str], text: str) -> None:
+    """The program never sees the dicts that keywords replace, so it is asked what the same --set would lose."""
+    scenario = json.loads(text)
+    old = plain_part(replaced)
+    sets = [f"--set={key}={json.dumps(scenario[key], ensure_ascii=False)}" for key in old if key in scenario]
+    for found in checked(sets + words, json.dumps({**scenario, **old}, ensure_ascii=False)).get("notes", ()):
+        if found.get("code") == "lost_key" and found["key"].partition(".")[0] in old:
+            note(found["text"])
 
 
 def note_other_sources(scenario: Scenario, keys: Mapping[str, Any], writer: Writer, key: str, series: Any) -> None:

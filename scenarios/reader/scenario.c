@@ -8,6 +8,7 @@
 #include "duplicate_points.h"
 #include "point.h"
 #include "lint.h"
+#include "lost_keys.h"
 #include "scenario_file.h"
 #include "scenarios/table_statement.h"
 #include "yaml_syntax_errors.h"
@@ -336,7 +337,9 @@ static void read_points(struct scenario_file *file, struct diagnostics *diagnost
 		struct lint_points source = {file, &reader};
 		const struct lint_context teller = {differs, name_point, &source};
 		lint_report(lint, &teller, diagnostics);
+		note_lost_keys(file, &reader, &file->root, file->sweep.n_keys > 0, diagnostics);
 		keep_notes(file, diagnostics, first_note);
+		note_lost_keys(file, &reader, file->roots_before_sets, file->n_sets, diagnostics);
 	}
 	lint_destroy(lint);
 	diagnostics_destroy(skipped);

@@ -191,6 +191,10 @@ class Package(Case):
         both = synod.run(scenario, replications=2, reuse=("first.h5", second), output="both.h5")
         self.assertEqual((len(both.runs), Path(log).stat().st_size), (2, 2 * n_calls))
 
+    def test_a_keyword_that_replaces_a_dict_names_its_lost_keys(self):
+        with self.assertWarnsRegex(synod.Note, "network.latency falls back to its default"):
+            synod.run({**SMALL, "network": {"latency": numpy.float64(0.05)}}, network={"loss": 0.01})
+
     def test_an_interrupt_keeps_finished_runs(self):
         """The second run waits in its program, until the progress bar is shown and interrupts the call."""
         Path("p.sh").write_text('echo >>started; while read -r _; do [ "$(wc -l <started)" != 2 ] || sleep 60\n'
