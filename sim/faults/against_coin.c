@@ -169,7 +169,8 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 			.ends = "against-coin ends",
 			.change = change,
 			.state = state,
-			.early = !state->settings->nodes.leader});
+			.early = true,
+			.on_leader = state->settings->nodes.leader});
 }
 
 static void draw(struct drawing *drawing)

@@ -3,7 +3,9 @@
 
 static const struct param params[] = {
 	{PARAM(DURATION, "every", struct fault_churn, every_ns), RANGE(SIM_TIMER_MIN, 1e18), .fallback = "10 s",
-		.unit = "s", .help = "mean time between two changes (exponential); a change replaces two links by two others"},
+		.unit = "s",
+		.help =
+			"mean time between two attempts to replace two random links by two others (exponential); an attempt changes nothing if the links share a validator, a new link exists already, or the network would fall apart"},
 	FAULT_WINDOW(struct fault_churn),
 	PARAM_END,
 };

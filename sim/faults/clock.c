@@ -156,7 +156,8 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 			.nodes = &skew->nodes,
 			.change = change,
 			.state = state,
-			.early = !skew->nodes.leader});
+			.early = true,
+			.on_leader = skew->nodes.leader});
 }
 
 /* A clock that is ahead for a while, and a second fault that puts it back. */

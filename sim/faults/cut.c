@@ -271,7 +271,8 @@ static void cut_schedule(struct world *world, const void *settings, uint32_t ind
 			.ends = "cut ends",
 			.change = way_change,
 			.state = way_create(world, index, NULL, &cut->from, &cut->to),
-			.links = true});
+			.links = true,
+			.on_leader = cut->from.leader || cut->to.leader});
 }
 
 static void cut_draw(struct drawing *drawing)
@@ -367,7 +368,8 @@ static void flap_schedule(struct world *world, const void *settings, uint32_t in
 			.nodes = flap->nodes.given ? &flap->nodes : NULL,
 			.change = way_change,
 			.state = flapping->way,
-			.links = true});
+			.links = true,
+			.on_leader = flap->nodes.leader || flap->from.leader || flap->to.leader});
 	/* Without an end, the links heal repeatedly, so there is always another change. */
 	world->n_changes_pending += flap->common.until_ns == SIM_NEVER;
 	world_call_at(world, flap->common.from_ns, flap_turns, flapping, 1);
@@ -464,6 +466,7 @@ static void isolate_schedule(struct world *world, const void *settings, uint32_t
 	} else {
 		window.change = way_change;
 		window.state = way_create(world, index, &isolate->nodes, NULL, NULL);
+		window.on_leader = isolate->nodes.leader;
 	}
 	fault_window_schedule(world, &window);
 }

@@ -83,6 +83,35 @@ void fault_follow(struct world *world)
 	}
 }
 
+struct leader_wait {
+	struct follower follower;
+	sim_time until_ns;
+	world_call begin;
+	void *context;
+};
+
+/* The fault begins when the leader's running handler has ended. */
+static void first_leader_leads(struct world *world, void *context)
+{
+	struct leader_wait *wait = context;
+	fault_remove_follower(world, &wait->follower);
+	if (world->now < wait->until_ns) {
+		world_changes_at(world, world->now);
+		world_call_at(world, world->now, wait->begin, wait->context, 0);
+	}
+}
+
+void fault_await_leader(struct world *world, const struct fault_common *common, world_call begin, void *context)
+{
+	if (common->leaderless || world->ops->leader(world) != NODE_NONE) {
+		begin(world, context, 0);
+		return;
+	}
+	struct leader_wait *wait = arena_new(&world->arena, struct leader_wait);
+	*wait = (struct leader_wait){{.leads = first_leader_leads, .context = wait}, common->until_ns, begin, context};
+	fault_add_follower(world, &wait->follower);
+}
+
 static void tell(struct world *world, const struct fault_window *window, const char *what)
 {
 	if (window->nodes == NULL || window->nodes->n == 0) {
@@ -113,13 +142,21 @@ static void window_begins(struct world *world, void *context, uint64_t argument)
 	changed(world, window);
 }
 
+static void window_awaits_leader(struct world *world, void *context, uint64_t argument)
+{
+	struct fault_window *window = context;
+	fault_await_leader(world, window->common, window_begins, window);
+}
+
 static void window_ends(struct world *world, void *context, uint64_t argument)
 {
 	struct fault_window *window = context;
 	world->n_changes_pending -= window->links;
-	window->change(world, window->state, false);
-	tell(world, window, window->ends);
-	world->ops->fault_ended(world);
+	if (window->begun) { /* otherwise no leader has come */
+		window->change(world, window->state, false);
+		tell(world, window, window->ends);
+		world->ops->fault_ended(world);
+	}
 	changed(world, window);
 }
 
@@ -129,11 +166,11 @@ void fault_window_schedule(struct world *world, const struct fault_window *windo
 {
 	struct fault_window *copy = arena_new(&world->arena, struct fault_window);
 	*copy = *window;
-	if (copy->early && copy->common->from_ns == 0) {
+	if (copy->early && !copy->on_leader && copy->common->from_ns == 0) {
 		copy->begun = true;
 		copy->change(world, copy->state, true);
 	}
-	world_call_at(world, copy->common->from_ns, window_begins, copy, 0);
+	world_call_at(world, copy->common->from_ns, copy->on_leader ? window_awaits_leader : window_begins, copy, 0);
 	if (copy->common->until_ns != SIM_NEVER) {
 		world->n_changes_pending += copy->links;
 		world_call_at(world, copy->common->until_ns, window_ends, copy, 0);

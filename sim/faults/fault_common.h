@@ -66,6 +66,8 @@ struct follower {
 };
 void fault_add_follower(struct world *world, struct follower *follower);
 void fault_remove_follower(struct world *world, const struct follower *follower);
+/* Calls `begin` now. If the protocol has not had its first leader yet, the call waits for one until the fault ends. */
+void fault_await_leader(struct world *world, const struct fault_common *common, world_call begin, void *context);
 
 /* A fault with a beginning and an end. */
 struct fault_window {
@@ -74,8 +76,9 @@ struct fault_window {
 	const struct node_list *nodes; /* the nodes that the tracer names; NULL: no single node */
 	void (*change)(struct world *world, void *state, bool begins);
 	void *state;
-	bool links; /* the fault cuts links, and its end may heal them */
-	bool early; /* from time 0 on, the fault must hold before the first event */
+	bool links;     /* the fault cuts links, and its end may heal them */
+	bool early;     /* from time 0 on, the fault must hold before the first event, unless it is on the leader */
+	bool on_leader; /* its nodes include `leader` */
 	bool begun;
 };
 

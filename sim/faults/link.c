@@ -79,8 +79,13 @@ static void link_schedule(struct world *world, const struct fault_common *common
 {
 	bool leader = (state->from != NULL && state->from->leader) || (state->to != NULL && state->to->leader);
 	fault_window_schedule(world,
-		&(struct fault_window){
-			.common = common, .begins = begins, .ends = ends, .change = change, .state = state, .early = !leader});
+		&(struct fault_window){.common = common,
+			.begins = begins,
+			.ends = ends,
+			.change = change,
+			.state = state,
+			.early = true,
+			.on_leader = leader});
 }
 
 /* slow-link */

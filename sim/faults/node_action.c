@@ -4,7 +4,8 @@
 static const char *const action_names[] = {"campaign", "propose", "transfer", "restart", "change-membership"};
 
 static const struct param params[] = {
-	{PARAM(DURATION, "at", struct fault_step, common.from_ns), .flags = PARAM_REQUIRED, .unit = "s", .help = "when"},
+	{PARAM(DURATION, "at", struct fault_step, common.from_ns), .flags = PARAM_REQUIRED | PARAM_BEGINS, .unit = "s",
+		.help = "when"},
 	FAULT_NODES(struct fault_step, node, "node", PARAM_REQUIRED,
 		"validator that takes the step, or leader: the leader at that time"),
 	{PARAM(CHOICE, "action", struct fault_step, action), .flags = PARAM_REQUIRED,

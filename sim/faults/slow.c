@@ -131,7 +131,8 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 			.nodes = &fault->nodes,
 			.change = change,
 			.state = slow,
-			.early = !fault->nodes.leader});
+			.early = true,
+			.on_leader = fault->nodes.leader});
 }
 
 /* Messages that have queued up take as long after the window; each prediction consists of many. */

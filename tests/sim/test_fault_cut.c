@@ -242,7 +242,7 @@ TEST(test_isolation_of_the_leader)
 	}
 }
 
-/* Nobody leads when it begins: who follows takes the first that does, who doesn't takes nobody. */
+/* Nobody leads when the isolation begins, so it takes the first leader, whether it follows or not. */
 TEST(test_isolation_without_a_leader)
 {
 	for (int follow = 0; follow < 2; follow++) {
@@ -258,7 +258,7 @@ TEST(test_isolation_without_a_leader)
 		reach(host, 15, 3, text);
 		assert_string_equal(text, ".xxx.xxx.");
 		reach(host, 25, 3, text);
-		assert_string_equal(text, follow ? ".x.x....." : ".xxx.xxx.");
+		assert_string_equal(text, ".x.x.....");
 		host_destroy(host);
 	}
 }
