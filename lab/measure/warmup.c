@@ -35,14 +35,15 @@ static int compare(const void *a, const void *b)
 	return x->arrived != y->arrived ? ORDER(x->arrived, y->arrived) : ORDER(x->latency, y->latency);
 }
 
-/* The arrival time of the first item after the warm-up. */
-static sim_time settled_at(const struct packed *arrivals, const struct packed *latencies)
+/* The arrival time of the first item after the warm-up, judged by the items that were accepted before `end_ns`. */
+static sim_time settled_at(const struct packed *arrivals, const struct packed *latencies, sim_time end_ns)
 {
-	size_t n = arrivals->n;
-	struct sample *samples = memory_zeroed(n + 1, sizeof(*samples));
-	double *values = memory_zeroed(n + 1, sizeof(*values));
-	for (size_t i = 0; i < n; i++) {
-		samples[i] = (struct sample){packed_at(arrivals, i), packed_at(latencies, i)};
+	size_t n = 0;
+	struct sample *samples = memory_zeroed(arrivals->n + 1, sizeof(*samples));
+	double *values = memory_zeroed(arrivals->n + 1, sizeof(*values));
+	for (size_t i = 0; i < arrivals->n; i++) {
+		samples[n] = (struct sample){packed_at(arrivals, i), packed_at(latencies, i)};
+		n += samples[n].arrived + samples[n].latency < end_ns;
 	}
 	sort_stable(samples, n, sizeof(*samples), compare);
 	for (size_t i = 0; i < n; i++) {
@@ -55,10 +56,22 @@ static sim_time settled_at(const struct packed *arrivals, const struct packed *l
 	return at;
 }
 
-void warmup_end(struct warmup *warmup, const struct packed *all)
+/* MSER takes the effect of a fault for a part of the warm-up, or for the lack of a steady state. The items before the fault
+ * then decide. */
+static sim_time settled_before(const struct packed *arrivals, const struct packed *latencies, sim_time change_ns)
+{
+	const sim_time whole_ns = settled_at(arrivals, latencies, SIM_NEVER);
+	if (whole_ns <= change_ns) {
+		return whole_ns;
+	}
+	const sim_time early_ns = settled_at(arrivals, latencies, change_ns);
+	return early_ns == SIM_NEVER && whole_ns != SIM_NEVER ? 0 : early_ns;
+}
+
+void warmup_end(struct warmup *warmup, const struct packed *all, sim_time change_ns)
 {
 	if (warmup->until_ns == PARAM_AUTO_VALUE) {
-		warmup->until_ns = settled_at(&warmup->arrivals, all);
+		warmup->until_ns = settled_before(&warmup->arrivals, all, change_ns);
 		for (size_t i = 0; i < all->n && warmup->until_ns > 0; i++) {
 			count(warmup, packed_at(&warmup->arrivals, i), packed_at(all, i));
 		}

@@ -18,8 +18,8 @@ struct warmup {
 void warmup_add(struct warmup *warmup, sim_time arrived_ns, sim_time latency_ns);
 /* Determines the end of the warm-up when the run has ended. `all`: all latencies in the order of warmup_add.
  * `auto` applies MSER-5 (base/mser.h) to the latencies in order of arrival, which is O(n log n) with 24
- * temporary bytes for each sample. */
-void warmup_end(struct warmup *warmup, const struct packed *all);
+ * temporary bytes for each sample. It ends before `change_ns`, at which a fault or an attack begins. */
+void warmup_end(struct warmup *warmup, const struct packed *all, sim_time change_ns);
 const struct packed *warmup_counted(const struct warmup *warmup, const struct packed *all);
 size_t warmup_size(const struct warmup *warmup);
 void warmup_finish(struct warmup *warmup);
