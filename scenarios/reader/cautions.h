@@ -10,6 +10,10 @@ typedef void (*caution_taker)(const void *context, const char *subject, struct p
 /* Passes on the warnings about one valid point. */
 void cautions_find(const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
 
+/* fewer_faults.c */
+void fewer_faults_caution(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
+
 /* slow_training.c */
 void slow_training_caution(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
