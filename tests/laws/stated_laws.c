@@ -357,9 +357,8 @@ static bool add_payments(struct attempt *attempt, double earned[HOLDERS_MAX])
 	for (size_t row = 0; row < outcome_n_rows(run, "rewards"); row++) {
 		earned[(size_t)outcome_cell(run, "rewards", row, "node")] += outcome_cell(run, "rewards", row, "reward");
 	}
-	for (size_t row = 0; !has_treasury && row < outcome_n_rows(run, "workers"); row++) {
-		earned[(size_t)outcome_cell(run, "workers", row, "validator")] += outcome_cell(run, "workers", row, "earned") -
-			outcome_cell(run, "workers", row, "spent");
+	for (size_t row = 0; row < outcome_n_rows(run, "workers"); row++) {
+		earned[(size_t)outcome_cell(run, "workers", row, "validator")] += outcome_cell(run, "workers", row, "earned");
 	}
 	const bool has_workers = outcome_n_rows(run, "workers") > 0;
 	for (size_t row = 0; !has_treasury && !has_workers && row < outcome_n_rows(run, "events"); row++) {
@@ -369,7 +368,6 @@ static bool add_payments(struct attempt *attempt, double earned[HOLDERS_MAX])
 		}
 	}
 	for (size_t i = 0; i < HOLDERS_MAX; i++) {
-		earned[i] = fmax(earned[i], 0);
 		sum += earned[i];
 	}
 	return sum > 0;
@@ -421,9 +419,12 @@ static bool shares_agree(struct attempt *attempt, const double earned[HOLDERS_MA
 			differences += fabs(earned[i] - earned[j]);
 		}
 	}
-	const double paid = run->scenario->rewards.plugin != NULL ? kpi(run, "rewards_paid") + kpi(run, "rewards_unclaimed")
-															  : kpi(run, "paid");
-	return (isnan(paid) || is_sum(attempt, "the sum of rewards", paid, sum)) &&
+	const char *const totals[] = {"rewards_paid", "rewards_unclaimed", "paid", "jobs_paid"};
+	double paid = 0;
+	for (size_t i = 0; i < sizeof(totals) / sizeof(totals[0]); i++) {
+		paid += isnan(kpi(run, totals[i])) ? 0 : kpi(run, totals[i]);
+	}
+	return is_sum(attempt, "the sum of rewards", paid, sum) &&
 		is_sum(attempt, "`reward_gini`", kpi(run, "reward_gini"), differences / (2 * (double)n * sum)) &&
 		(n_attackers == 0 ||
 			is_sum(attempt, "`reward_of_attackers`", kpi(run, "reward_of_attackers"), of_attackers / sum));
@@ -452,14 +453,20 @@ enum ruling law_of_money(struct attempt *attempt)
 		!((const struct protocol *)(const void *)attempt->before.scenario->protocol.plugin)->ordered) {
 		return LAW_IRRELEVANT;
 	}
-	const bool claims = !has_treasury && param_find(attempt->before.scenario->workload.plugin->params, "claim") != NULL;
-	if (claims) {
+	const bool may_claim = param_find(attempt->before.scenario->workload.plugin->params, "claim") != NULL;
+	const bool claims = may_claim && !has_treasury;
+	if (may_claim) {
 		outcome_close(&attempt->before);
+	}
+	if (may_claim && has_treasury) { /* the table of events does not tell the two kinds of claims apart */
+		draft_put(&example->draft, "workload.price", "0");
+	}
+	if (claims) {
 		draft_put_all(&example->draft, "workload.claim=100 ms; stop.time=2 s");
 		example_remove(example, "stop.items");
 	}
 	double earned[HOLDERS_MAX] = {0};
-	if ((claims && !checks_before(attempt)) || !outcome_run(&attempt->before) || !add_payments(attempt, earned) ||
+	if ((may_claim && !checks_before(attempt)) || !outcome_run(&attempt->before) || !add_payments(attempt, earned) ||
 		kpi(&attempt->before, "divergence") > 0 || attempt->before.summary.verdict == VERDICT_UNSAFE ||
 		(claims && has_unclaimed_money(&attempt->before))) {
 		return LAW_IRRELEVANT;

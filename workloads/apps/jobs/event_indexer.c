@@ -3,6 +3,7 @@
 
 #include "market.h"
 #include "sim/real.h"
+#include "workloads/outside.h"
 
 #include <string.h>
 
@@ -30,11 +31,27 @@ void observers_open(struct outside *outside, struct observers *observers, const 
 	}
 }
 
+/* A validator that lags executes a transaction late, and this delay belongs to the lag of its observers. */
+static sim_time first_execution(struct outside *outside, struct observers *observers, transaction_id transaction)
+{
+	const size_t n = observers->first_at_capacity;
+	if (transaction >= n) {
+		observers->first_at = arena_grow(outside_arena(outside), observers->first_at, sizeof(*observers->first_at), n,
+			(size_t)transaction + 1, &observers->first_at_capacity);
+		memset(observers->first_at + n, 0, (observers->first_at_capacity - n) * sizeof(*observers->first_at));
+	}
+	if (observers->first_at[transaction] == 0) {
+		observers->first_at[transaction] = outside_now(outside) + 1;
+	}
+	return observers->first_at[transaction] - 1;
+}
+
 void observers_publish(struct outside *outside, struct observers *observers, uint32_t node,
 	const struct command *command, const struct effect *effect)
 {
 	for (uint32_t i = 0; i < effect->n_events && observers->settings->observers > 0; i++) {
-		add(outside, &observers->lists[node], &(struct event){command->number, i, outside_now(outside)});
+		const struct event event = {command->number, i, first_execution(outside, observers, command->number)};
+		add(outside, &observers->lists[node], &event);
 	}
 }
 
@@ -112,6 +129,32 @@ void observer_receives(struct outside *outside, void *state, uint64_t number)
 			observer->back_at = SIM_NEVER;
 		}
 		outside_after(outside, &market_timers[MARKET_TIMER_POLL], observers->settings->poll_ns, number);
+	}
+}
+
+static bool has_seen(const struct observer *observer, const struct event *event)
+{
+	return event->transaction < observer->seen_capacity &&
+		(observer->seen[event->transaction] >> event->index & 1) != 0;
+}
+
+void observers_report(const struct outside *outside, struct observers *observers)
+{
+	const double usual_s = sim_time_to_s(observers->settings->poll_ns) + sim_time_to_s(observers->settings->request_ns);
+	const struct event_list *longest = observers->lists;
+	for (uint32_t i = 1; i < outside_n_validators(outside); i++) {
+		longest = observers->lists[i].n > longest->n ? &observers->lists[i] : longest;
+	}
+	/* Without a common log, the events of other validators may never happen at the observer's. */
+	const bool has_own_events = outside->replicas_differ || outside_may_revoke(outside);
+	for (int64_t i = 0; i < observers->settings->observers; i++) {
+		const struct observer *observer = &observers->all[i];
+		const struct event_list *list = has_own_events ? &observers->lists[observer->validator] : longest;
+		for (size_t k = 0; k < list->n; k++) {
+			const struct event *event = &list->all[k];
+			observers->n_overdue += !has_seen(observer, event) &&
+				kpi_wait_is_overdue(sim_time_to_s(outside_now(outside) - event->at), usual_s);
+		}
 	}
 }
 

@@ -11,7 +11,7 @@
 struct event {
 	transaction_id transaction;
 	uint32_t index; /* among the transaction's events */
-	sim_time at;
+	sim_time at;    /* of the transaction's first execution with events, at any validator */
 };
 
 struct event_list {
@@ -34,6 +34,9 @@ struct observers {
 	struct event_list *lists;    /* by validator */
 	double lag_sum_s, catchup_s; /* catchup_s: the longest recovery; NaN: no outage */
 	uint64_t n_lags, backlog_max;
+	uint64_t n_overdue; /* from observers_report */
+	sim_time *first_at; /* by transaction: the time of its events, plus 1; 0: it has none yet */
+	size_t first_at_capacity;
 };
 
 void observers_open(struct outside *outside, struct observers *observers, const struct jobs *settings);
@@ -43,6 +46,8 @@ void observers_publish(struct outside *outside, struct observers *observers, uin
 /* Handlers of market_timers: the observer polls, or the answer arrives. `state` is the struct market. */
 void observer_requests(struct outside *outside, void *state, uint64_t number);
 void observer_receives(struct outside *outside, void *state, uint64_t number);
+/* At the end, counts the events that observers have lacked for much longer than a poll takes. */
+void observers_report(const struct outside *outside, struct observers *observers);
 /* Checks the invariant `index`: each observer has a prefix of the events, complete and without duplicates. */
 void observers_judge(struct outside *outside, const struct observers *observers);
 

@@ -47,7 +47,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 
 /* Totals of a validator's workers, over all their accounts. */
 struct sums {
-	double earned, reputation; /* in ether, net of fees; mean over the current accounts */
+	double earned, reputation; /* in ether; mean over the current accounts */
 	uint32_t n;
 };
 
@@ -64,7 +64,7 @@ static struct sums workers_of(const struct outside *outside, const struct market
 		}
 		for (uint32_t k = 0; k <= worker->n_names; k++) {
 			const money *account = jobs_account(replica, k == 0 ? i : first + (k - 1) * n_workers + i);
-			sums.earned += account == NULL ? 0 : ether(account[WORKER_EARNED] - account[WORKER_SPENT]);
+			sums.earned += account == NULL ? 0 : ether(account[WORKER_EARNED]);
 		}
 		sums.reputation += (double)present[WORKER_REPUTATION];
 		sums.n++;
@@ -73,12 +73,12 @@ static struct sums workers_of(const struct outside *outside, const struct market
 	return sums;
 }
 
-/* A validator's reward is the income of its workers, at least 0. */
+/* A validator's reward is the pay of its workers. Their fees count in the profit. */
 static void standing(struct outside *outside, const void *state, uint32_t node, struct app_standing *standing)
 {
 	const struct sums sums = workers_of(outside, state, node);
 	items_standing(outside, state, node, standing);
-	standing->reward = sums.earned < 0 ? 0 : sums.earned;
+	standing->reward = sums.earned;
 	standing->reputation = sums.reputation;
 }
 
@@ -149,7 +149,8 @@ static void report(struct outside *outside, void *state)
 		const money *job = jobs_job(replica, i);
 		const struct progress *progress = &market->jobs[i];
 		market->n_by_state[job == NULL ? JOB_NONE : job[JOB_STATE]]++;
-		if (job != NULL && progress->cheats && job[JOB_ESCROW] == 0 &&
+		/* All income under a new name counts below. */
+		if (job != NULL && progress->cheats && job[JOB_ESCROW] == 0 && job[JOB_WORKER] <= n &&
 			jobs_beneficiary(market->settings, job) == job[JOB_WORKER]) {
 			market->spoils += ether(progress->terms.escrow);
 		}
@@ -168,6 +169,7 @@ static void report(struct outside *outside, void *state)
 			}
 		}
 	}
+	observers_report(outside, &market->observers);
 	verification_report(outside, market, replica);
 	account_for_limits(outside, market);
 	profit_enter(outside, market, replica);
@@ -193,6 +195,7 @@ static double observer_lag(const struct measured *run)
 	return observers->n_lags == 0 ? real_nan() : observers->lag_sum_s / (double)observers->n_lags;
 }
 
+KPI_VALUE(events_overdue, (double)market_in(run)->observers.n_overdue);
 KPI_VALUE(observer_backlog, (double)market_in(run)->observers.backlog_max);
 KPI_VALUE(observer_catchup, market_in(run)->observers.catchup_s);
 
@@ -213,7 +216,7 @@ static double observers_behind(const struct measured *run)
 
 static const struct kpi own_kpis[] = {
 	{KPI(COUNT, "jobs_completed", "jobs completed", jobs_completed), .covers = COVERS_ALL, .more_is_better = true,
-		.help = "`jobs`: jobs with a rating of at least 40"},
+		.help = "`jobs`: jobs with a rating of at least 40; with `verify: copies`, each copy counts"},
 	COUNT("jobs_failed", "jobs failed", jobs_failed, "`jobs`: jobs with a rating below 40, or without a rating"),
 	COUNT("jobs_expired", "jobs expired", jobs_expired, "`jobs`: jobs without a result by their deadline"),
 	COUNT("jobs_cancelled", "jobs cancelled", jobs_cancelled, "`jobs`: jobs withdrawn because no worker took them"),
@@ -223,8 +226,8 @@ static const struct kpi own_kpis[] = {
 		.help = "`jobs`: money that dishonest workers received for worthless, late or missing results or under new "
 				"names, minus their fees"},
 	{KPI(TIME, "observer_lag_mean_s", "lag of observers", observer_lag), .unit = "s", .shown = {"observer lag s", 1, 2},
-		.shown_with = "observer_lag_mean_s", .view = VIEW_CLIENTS,
-		.help = "`jobs`: mean time from an event at a validator until an observer has it"},
+		.shown_with = "observer_lag_mean_s", .view = VIEW_CLIENTS, .event = &(const struct kpi_event){events_overdue},
+		.help = "`jobs`: mean time from an event's first execution at any validator until an observer has it"},
 	{KPI(COUNT, "observer_backlog_max", "largest backlog of an observer", observer_backlog), .traits = KPI_OF_SYSTEM,
 		.view = VIEW_CLIENTS,
 		.help = "`jobs`: largest number of events that an observer still had to fetch at one of its queries"},
@@ -292,8 +295,8 @@ static const struct table tables[] = {
 	}
 #define WINDOW(name_, member_, help_) \
 	{ \
-		PARAM(DURATION_RANGE, name_, struct jobs, member_), .no_limit = {"off", SIM_NEVER}, .fallback = "off", \
-															.unit = "s", .help = help_ \
+		PARAM(DURATION_RANGE, name_, struct jobs, member_), .flags = PARAM_BEGINS, .no_limit = {"off", SIM_NEVER}, \
+															.fallback = "off", .unit = "s", .help = help_ \
 	}
 #define AMOUNT(name_, member_, fallback_, help_) \
 	{ \

@@ -3,6 +3,7 @@
 #include "market.h"
 
 #include "sim/real.h"
+#include "workloads/outside.h"
 
 #include <math.h>
 #include <string.h>
@@ -146,14 +147,17 @@ bool market_open(struct outside *outside, void *state, char error[256])
 	return true;
 }
 
-/* The operator repeats no command that it has seen succeed. A worker that is cut off would otherwise keep the run going for ever. */
+/* The operator repeats no command that it has seen succeed. A worker that is cut off would otherwise keep the run going for ever.
+ * If nothing orders the commands, the operator must also have seen the registration, or its own validator refuses the command. */
 static bool operator_may_request(struct outside *outside, struct worker *worker, enum jobs_command kind)
 {
-	if (worker->last_request.kind == kind) {
-		const money *seen = jobs_account(known_state(outside, outside_gateway(outside, 0)), worker->account);
-		if (seen != NULL && (seen[WORKER_VERIFIED] != 0) == (kind == JOBS_VERIFY)) {
-			return false;
-		}
+	const money *seen = jobs_account(known_state(outside, outside_gateway(outside, 0)), worker->account);
+	const bool is_unordered = outside->replicas_differ && !market_replays(outside);
+	if (is_unordered && (seen == NULL || seen[WORKER_HOME] == 0)) {
+		return false;
+	}
+	if (worker->last_request.kind == kind && seen != NULL && (seen[WORKER_VERIFIED] != 0) == (kind == JOBS_VERIFY)) {
+		return false;
 	}
 	return market_may_request(outside, &worker->last_request, kind);
 }
