@@ -71,16 +71,11 @@ answer_15() {
 	of() {
 		mean 15-disputes "$1" "$2" workload.disputes "$3" "attacks.0.count=$4"
 	}
-	excess() { # what customers pay too much, as a share of the right bill
-		echo "$(value 15-disputes charged workload.disputes "$1" attacks.0.count=3) $(of overcharged "" "$1" 3)" |
-			sed 's/+-/ /; s/[][,]//g' |
-			awk '{ k = 100 / ($1 - $2); printf("%.2g+-%.2g %% [%.2g, %.2g]", k * $2, k * $3, k * $4, k * $5) }'
-	}
 	scorer="with the scorer \`mad\`"
 	cat <<END
 A validator can dispute a decided weight, and all then measure the parcel again. This costs little if all are honest. There are then $(of disputes_opened "" on 0) disputes per 100 parcels. They raise the gas (the cost of transactions) from $(of gas million off 0) to $(of gas million on 0).
 
-If three of ten validators overstate weights and no scorer rejects their predictions, they dispute most parcels ($(of disputes_opened "" on 3) of 100), because the decision differs from their predictions. This takes $(of gas million on 3) gas. In return, customers pay $(excess on) too much instead of $(excess off).
+If three of ten validators overstate weights and no scorer rejects their predictions, they dispute most parcels ($(of disputes_opened "" on 3) of 100), because the decision differs from their predictions. This takes $(of gas million on 3) gas. In return, customers pay $(of overcharged % on 3) too much instead of $(of overcharged % off 3).
 
 One attacker causes $(at "with one attacker" of disputes_opened "" on 1) disputes. Three do little harm $(ends "$scorer"): there are then $(at "$scorer" of disputes_opened "" on 3) disputes, and the gas is $(at "$scorer" of gas million on 3). But the worst attack found against this scorer, $(at "three attackers" attack), causes $(at "three attackers" worst disputes_opened "") disputes in only 25 parcels.
 

@@ -23,8 +23,8 @@ extern const struct kpi_event first_alarm;
 	{KPI(TIME, "alarm_delay_s", "time to the alarm", delay), .covers = COVERS_EVENTS, .event = &first_alarm, \
 		.shown = {.heading = "alarm s", .decimals = 3}, \
 		.help = \
-			"mean time from a validator's first false report, or from the beginning of a drift, to the monitor's first alarm " \
-			"about it; undefined without an alarm"}, \
+			"time to the run's first true alarm, from the first false report of the validator that it names, or from the " \
+			"beginning of a drift; undefined without such an alarm"}, \
 		{KPI(SHARE, "noticed", "runs with a noticed change", noticed), .since = 8, .share_of = SHARE_OF_RUNS, \
 			.more_is_better = true, .traits = KPI_OF_SYSTEM, .shown = {.heading = "noticed", .decimals = 2}, \
 			.help = \
