@@ -505,8 +505,8 @@ static double jump_shift(const void *settings, sim_time at_ns)
 }
 
 #define DRIFT_COMMON_PARAMS \
-	{PARAM(DURATION, "from", struct drift_settings, from_ns), .max = (double)SIM_NEVER, .fallback = "0 s", \
-		.help = "beginning of the drift"}, \
+	{PARAM(DURATION, "from", struct drift_settings, from_ns), .flags = PARAM_BEGINS, .max = (double)SIM_NEVER, \
+		.fallback = "0 s", .help = "beginning of the drift"}, \
 	{ \
 		PARAM(STRING, "feature", struct drift_settings, feature), \
 			.flags = PARAM_NONE, .fallback = "none", .help = "affected feature, such as ln_density; none: all" \

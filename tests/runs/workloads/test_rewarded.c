@@ -122,8 +122,8 @@ TEST(given_up)
 									   "rewards: {kind: tiered, epochs: 2, sessions: 2}\n"
 									   "submit: {confirm_timeout: 10 s, retries: 0}\n"
 									   "faults: [{kind: partition, groups: [[0], [1, 2, 3]], until: 45 s}]\n" ITEMS);
-	assert_string_equal(
-		outcome->summary.notes, "rewards of sessions 0 to 1 were not paid: `calculate` was refused (out-of-gas)");
+	assert_non_null(strstr(
+		outcome->summary.notes, "rewards of sessions 0 to 1 were not paid: `calculate` was refused (out-of-gas) | "));
 	outcome_close(outcome);
 }
 
@@ -274,8 +274,9 @@ TEST(sessions_without_contributions)
 	struct outcome *outcome = run_text("validators: 4\nprotocol: raft\nworkload: uptime\nstop: {items: 5}\n"
 									   "rewards: {kind: proportional, epochs: 8, sessions: 2}\n");
 	assert_verdict(outcome, "completed");
-	assert_string_equal(outcome->summary.notes,
-		"1 of 2 reward sessions paid only for presence, because no contribution was judged during them");
+	assert_non_null(strstr(outcome->summary.notes,
+		"| 1 of 2 reward sessions paid only for presence, because no contribution was judged during them | "
+		"4 of 5 items earned no reward"));
 	outcome_close(outcome);
 }
 

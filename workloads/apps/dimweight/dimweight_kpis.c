@@ -3,6 +3,7 @@
 #include "kpi_value.h"
 
 #include "sim/real.h"
+#include "workloads/outside.h"
 
 #include <math.h>
 
@@ -26,6 +27,43 @@ static void report_disputes(struct outside *outside, const struct parcel_outside
 	}
 }
 
+/* NaN: no dispute was resolved. */
+static double resolution_mean_s(const struct parcel_outside *own)
+{
+	sim_time sum = 0;
+	uint32_t n = 0;
+	for (uint32_t i = 0; i < own->n_dispute_records; i++) {
+		if (own->dispute_records[i].resolved != SIM_NEVER) {
+			sum += own->dispute_records[i].resolved - own->dispute_records[i].opened;
+			n++;
+		}
+	}
+	return n == 0 ? real_nan() : sim_time_to_s(sum) / n;
+}
+
+#define OPEN_NOTED .1 /* share of the disputes */
+
+/* A dispute whose opener has only missed the result is not open. */
+static void note_open_disputes(
+	struct outside *outside, const struct parcel_outside *own, const struct parcel_replica *replica)
+{
+	const double usual_s = resolution_mean_s(own);
+	uint32_t n_open = 0;
+	for (uint32_t i = 0; i < own->n_dispute_records; i++) {
+		const struct dispute_record *record = &own->dispute_records[i];
+		const size_t at = (size_t)parcel_cell(replica, record->parcel, PARCEL_CASE);
+		const bool is_open = at != 0 && parcel_listed(replica, at + CASE_STATE) < DISPUTE_RESOLVED;
+		n_open += is_open && record->resolved == SIM_NEVER &&
+			kpi_wait_is_overdue(sim_time_to_s(outside_now(outside) - record->opened), usual_s);
+	}
+	if (n_open > OPEN_NOTED * own->n_dispute_records) {
+		outside_add_note(outside,
+			NOTE_ON("charged overcharged disputes_upheld dispute_resolution_mean_s", "unpaid-items",
+				PHRASE("%u of %u disputes", n_open, own->n_dispute_records), "stayed open",
+				"too few validators had measured again by the end: a dispute waits for `workload.quorum`, and has no deadline"));
+	}
+}
+
 /* Compares the bills with those for the true weights and volumes at the same rates. */
 void parcel_report(struct outside *outside, void *state)
 {
@@ -45,6 +83,7 @@ void parcel_report(struct outside *outside, void *state)
 				dimweight_cm3(real.features)));
 		}
 	}
+	note_open_disputes(outside, own, replica);
 	if (outside_records(outside, PARCEL_DISPUTES)) {
 		report_disputes(outside, own);
 	}
@@ -92,19 +131,7 @@ static double disputes_upheld(const struct measured *run)
 	return n;
 }
 
-static double dispute_resolution_mean_s(const struct measured *run)
-{
-	const struct parcel_outside *own = parcels_of_run(run);
-	sim_time sum = 0;
-	uint32_t n = 0;
-	for (uint32_t i = 0; i < own->n_dispute_records; i++) {
-		if (own->dispute_records[i].resolved != SIM_NEVER) {
-			sum += own->dispute_records[i].resolved - own->dispute_records[i].opened;
-			n++;
-		}
-	}
-	return n == 0 ? real_nan() : sim_time_to_s(sum) / n;
-}
+KPI_VALUE(dispute_resolution_mean_s, resolution_mean_s(parcels_of_run(run)));
 
 static double unresolved(const struct measured *run)
 {
@@ -126,8 +153,8 @@ static const struct kpi own_kpis[] = {
 		.view = VIEW_REPLICA, .unit = "ether",
 		.help = "`dimweight`: total bill of the decided parcels, after disputes"},
 	{KPI(VALUE, "overcharged", "billed too much", overcharged), .neither_is_better = true, .view = VIEW_REPLICA,
-		.help = "`dimweight`: `charged` minus the total bill for the true weights and volumes; negative: billed too "
-				"little"},
+		.help =
+			"`dimweight`: the excess of `charged` over the total bill for the true weights and volumes, divided by that bill; negative: billed too little"},
 	{KPI(COUNT, "disputes_opened", "disputes opened", disputes_opened), .covers = COVERS_ALL,
 		.shown = {.heading = "disputes", .decimals = 1, .not_zero = true}, .shown_with = "disputes_opened",
 		.help = "`dimweight`: disputes opened over measurements, tariffs or payments"},

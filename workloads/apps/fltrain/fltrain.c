@@ -290,10 +290,10 @@ static const char *const events[] = {[EVENT_BEGUN] = "training-begun",
 	{ \
 		PARAM(CHOICE, name_, struct fltrain, member_), .choices = choices_, .fallback = fallback_, .help = help_ \
 	}
-#define MOMENT(name_, member_, help_) \
+#define MOMENT(name_, member_, flags_, help_) \
 	{ \
-		PARAM(DURATION, name_, struct fltrain, member_), .no_limit = {"off", SIM_NEVER}, .max = (double)SIM_NEVER, \
-														 .fallback = "off", .help = help_ \
+		PARAM(DURATION, name_, struct fltrain, member_), .flags = (flags_), .no_limit = {"off", SIM_NEVER}, \
+														 .max = (double)SIM_NEVER, .fallback = "off", .help = help_ \
 	}
 
 #define MODEL(name_, kind_, params_, settings_, summary_) \
@@ -415,7 +415,7 @@ static const struct param params[] = {
 		.when = "the aggregator is a mean",
 		.help = "weight of a gradient in the mean. rows: the number of its node's rows, as in FedAvg"},
 	INT("rounds", rounds, 1, 1e6, "200",
-		"number of rounds until the session ends; if it is stated, the defaults of `stop` do not end the run earlier"),
+		"number of rounds until the session ends; a larger `stop.items` raises the default; if it is stated, the defaults of `stop` do not end the run earlier"),
 	{PARAM(INT, "quorum", struct fltrain, common.quorum), .flags = PARAM_AUTO | PARAM_N, RANGE(1, SIM_NODES_MAX),
 		.fallback = "auto",
 		.help =
@@ -443,8 +443,9 @@ static const struct param params[] = {
 		.help = "learning rate; the default suits `sgd` and `momentum`, and `adam` needs about 0.01"},
 	CHOICE("schedule", schedule, "constant|steps|cosine|inverse-sqrt", "constant",
 		"factor of `rate` in round t, from 0. steps: `decay` for each of the `milestones` up to t; cosine: (1 + cos(pi t / `rounds`)) / 2; inverse-sqrt: 1 / sqrt(t + 1)"),
-	{PARAM(NUMBERS, "milestones", struct fltrain, milestones), RANGE(0, 1e6), .flags = PARAM_NONE, .fallback = "none",
-		.when = "schedule = steps", .help = "rounds from which the rate is lower, such as [100, 150]"},
+	{PARAM(NUMBERS, "milestones", struct fltrain, milestones), RANGE(0, 1e6), .flags = PARAM_NONE | PARAM_BEGINS,
+		.fallback = "none", .when = "schedule = steps",
+		.help = "rounds from which the rate is lower, such as [100, 150]"},
 	{PARAM(REAL, "decay", struct fltrain, decay), .flags = PARAM_EXCLUDE_MIN, .max = 1, .fallback = "0.1",
 		.when = "schedule = steps", .help = "factor of the rate at each milestone"},
 	{PARAM(REAL, "weight_decay", struct fltrain, weight_decay), .max = 1e6, .fallback = "0",
@@ -461,8 +462,8 @@ static const struct param params[] = {
 	INT("trusted_rows", trusted_rows, 1, 1e8, "100",
 		"number of training rows, drawn at random, that all validators know to be clean; `fltrust` and scripts can ask for their gradient, and scripts for their loss"),
 	INT("sessions", sessions, 1, SESSIONS_MAX, "1", "number of training sessions, each with its own model"),
-	{PARAM(NUMBERS, "plan.begins", struct fltrain, plan.begins), RANGE(0, 1e9), .flags = PARAM_NONE, .fallback = "none",
-		.help = "epoch in which each session begins; none: all begin at once"},
+	{PARAM(NUMBERS, "plan.begins", struct fltrain, plan.begins), RANGE(0, 1e9), .flags = PARAM_NONE | PARAM_BEGINS,
+		.fallback = "none", .unit = "epochs", .help = "epoch in which each session begins; none: all begin at once"},
 	{PARAM(GROUPS, "plan.members", struct fltrain, plan.members), .flags = PARAM_NONE, .fallback = "none",
 		.facts = "has members for each session", .help = "validators that train in each session; none: all"},
 	{PARAM(REAL, "worker_momentum", struct fltrain, worker_momentum), .max = 0.9999, .fallback = "0",
@@ -498,9 +499,9 @@ static const struct param params[] = {
 		.help = "share of the time that each store node is available, in periods of 10 s"},
 	INT("stake", stake, 1, 1e18, "100", "stake with which each node registers, in units"),
 	INT("stake_min", stake_min, 1, 1e18, "100", "minimum stake; nodes with less cannot join"),
-	MOMENT("pause_at", pause_ns, "time at which the owner pauses the session"),
-	MOMENT("resume_at", resume_ns, "time at which the owner resumes the session"),
-	MOMENT("stop_at", stop_ns, "time at which the owner ends the session"),
+	MOMENT("pause_at", pause_ns, PARAM_BEGINS, "time at which the owner pauses the session"),
+	MOMENT("resume_at", resume_ns, 0, "time at which the owner resumes the session"),
+	MOMENT("stop_at", stop_ns, PARAM_BEGINS, "time at which the owner ends the session"),
 	ASKING_PARAMS("time without an answer after which a gateway repeats its transaction"),
 	PARAM_END,
 };

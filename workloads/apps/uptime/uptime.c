@@ -54,6 +54,43 @@ static void record_node(void *outside, const struct tree_row *row)
 			{.real = (double)row->is.value}, {.integer = row->is.yes}, {.integer = row->is.no}});
 }
 
+#define UNPAID_NOTED .1    /* share of the checks, or of the money */
+#define UNCLAIMED_NOTED .2 /* the earnings of the last interval always stay unclaimed */
+#define PAY_KPIS "paid reward_gini reward_of_attackers"
+
+/* Names each way in which much of the work is missing from `paid`. */
+static void note_unpaid(struct outside *outside, const struct uptime_outside *own, const struct uptime_replica *replica)
+{
+	double n_checks = 0, n_unpaid = 0, earned = 0;
+	for (uint32_t i = 0; i < own->settings->websites; i++) {
+		n_checks += (double)own->counts[i].checks;
+		n_unpaid += (double)own->counts[i].unpaid;
+	}
+	for (uint32_t i = 0; i < outside_n_validators(outside); i++) {
+		earned += ether(uptime_earned(replica, i));
+	}
+	const double left_over = ether(uptime_left_over(replica)), unclaimed = earned - own->paid;
+	if (n_unpaid > UNPAID_NOTED * n_checks) {
+		outside_add_note(outside,
+			NOTE_ON(PAY_KPIS, "unpaid-items", PHRASE("%.0f of %.0f checks", n_unpaid, n_checks), "were not paid",
+				PHRASE("the deposit of their website was used up: raise `workload.fund`%s",
+					own->settings->top_up ? "" : ", or set `workload.top_up: on`")));
+	}
+	if (left_over > UNPAID_NOTED * (earned + left_over)) {
+		outside_add_note(outside,
+			NOTE_ON(PAY_KPIS, "unpaid-items",
+				PHRASE("%.0f %% of the websites' payments", 100 * left_over / (earned + left_over)),
+				"reached no validator",
+				"the contract rounds each share down to a whole per cent: this loses less with fewer `validators`"));
+	}
+	if (unclaimed > UNCLAIMED_NOTED * earned && own->settings->claim_ns != SIM_NEVER) {
+		outside_add_note(outside,
+			NOTE_ON("paid", "unpaid-items", PHRASE("%.0f %% of the earnings", 100 * unclaimed / earned),
+				"are missing from `paid`",
+				"validators had not claimed them by the end: lower `workload.claim`, or run longer"));
+	}
+}
+
 /* Computes the KPIs' values while the replicas exist. */
 static void report(struct outside *outside, void *state)
 {
@@ -63,6 +100,7 @@ static void report(struct outside *outside, void *state)
 	uint32_t n = outside_n_validators(outside);
 	items_report(outside, state);
 	own->paid = ether(uptime_claimed(replica));
+	note_unpaid(outside, own, replica);
 	for (uint32_t i = 0; i < settings->websites; i++) {
 		own->n_wrong += (uint64_t)own->counts[i].wrong;
 	}
@@ -213,8 +251,9 @@ static const struct param params[] = {
 		.help = "amount that an owner deposits when it creates a website, and at each `top_up`"},
 	{PARAM(BOOL, "top_up", struct uptime, top_up), .fallback = "off",
 		.help = "on: owners deposit again when a website's funds do not cover ten more checks"},
-	DURATION("lifetime", lifetime_ns, "off", "off", NULL,
-		"age at which an owner deletes a website and creates it again; off: never"),
+	{PARAM(DURATION, "lifetime", struct uptime, lifetime_ns), .flags = PARAM_BEGINS, .no_limit = {"off", SIM_NEVER},
+		RANGE((double)SIM_MS, (double)SIM_NEVER), .fallback = "off",
+		.help = "age at which an owner deletes a website and creates it again; off: never"},
 	DURATION("claim", claim_ns, "off", "60 s", NULL, "interval at which validators claim their rewards; off: never"),
 	{PARAM(INT, "batch", struct uptime, batch), RANGE(1, BATCH_MAX), .fallback = "1",
 		.help =

@@ -143,6 +143,8 @@ money uptime_earned(const struct uptime_replica *replica, uint32_t validator);
 /* The validator's unclaimed earnings, and what all validators have claimed. */
 money uptime_due(const struct uptime_replica *replica, uint32_t validator);
 money uptime_claimed(const struct uptime_replica *replica);
+/* The remainders of rounded shares, which nobody gets. */
+money uptime_left_over(const struct uptime_replica *replica);
 
 /* uptime_contract.c: replicated state. */
 void uptime_start(const void *settings, void *shared, const struct app_start *start);

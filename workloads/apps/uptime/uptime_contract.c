@@ -540,6 +540,11 @@ money uptime_claimed(const struct uptime_replica *replica)
 	return replica->cells.all[CLAIMED];
 }
 
+money uptime_left_over(const struct uptime_replica *replica)
+{
+	return replica->cells.all[LEFT_OVER];
+}
+
 /* Conservation: paid in = paid out + held. */
 static bool conserved(const void *settings, const void *state, char what[160])
 {
