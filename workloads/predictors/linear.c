@@ -1,14 +1,15 @@
 /* `linear`: ordinary least squares, with an intercept and a weight for each feature.
  *
- * GSL solves it by a singular value decomposition of the design matrix with balanced columns, and ignores small
- * singular values. This takes 90 us for 1000 rows of 4 features, compared with 40 us by QR and 10 us by normal
- * equations. It is a quarter of a whole training (0.4 ms, most of it for drawing the sample). In return, a feature that
- * never varies (parcels that all have the same height, without noise) gives the shortest solution, not an error or huge
- * weights that cancel.
+ * GSL solves it by a singular value decomposition of the design matrix with balanced columns. This takes 90 us for 1000
+ * rows of 4 features, compared with 40 us by QR and 10 us by normal equations. It is a quarter of a whole training (0.4
+ * ms, most of it for drawing the sample). In return, it shows whether columns depend on each other, as those of a
+ * category or a constant do. Many weights then fit the sample equally well, and `fit_centred` chooses among them.
  *
  * The computation uses only + - * / and sqrt, and gives the same bits on every processor. */
 #include "predictors.h"
 
+#include <float.h>
+#include <gsl/gsl_linalg.h>
 #include <gsl/gsl_multifit.h>
 #include <math.h>
 #include <stdio.h>
@@ -19,6 +20,68 @@ struct linear_settings {
 
 /* Singular values below this share of the largest one count as 0. */
 #define SINGULAR_SHARE 1e-10
+
+/* A feature is constant if its range is below this share of its mean, since rounding errors explain such a range. */
+#define CONSTANT_SHARE 1e-12
+
+/* Subtracts the mean from the values, and returns it. */
+static double centre(gsl_vector *values)
+{
+	double mean = 0;
+	for (size_t i = 0; i < values->size; i++) {
+		mean += gsl_vector_get(values, i) / (double)values->size;
+	}
+	gsl_vector_add_constant(values, -mean);
+	return mean;
+}
+
+/* Finds the shortest solution, and overwrites the design matrix. GSL's own function would first balance the columns, and
+ * thereby change which solution is the shortest. */
+static void solve_shortest(gsl_matrix *design, const gsl_vector *target, gsl_vector *solution)
+{
+	const size_t n_columns = design->size2;
+	gsl_matrix *right = gsl_matrix_alloc(n_columns, n_columns), *room = gsl_matrix_alloc(n_columns, n_columns);
+	gsl_vector *singular = gsl_vector_alloc(n_columns);
+	gsl_linalg_SV_decomp_mod(design, room, right, singular, solution);
+	for (size_t j = 1; j < n_columns; j++) {
+		if (gsl_vector_get(singular, j) <= SINGULAR_SHARE * gsl_vector_get(singular, 0)) {
+			gsl_vector_set(singular, j, 0);
+		}
+	}
+	gsl_linalg_SV_solve(design, right, singular, target, solution);
+	gsl_vector_free(singular);
+	gsl_matrix_free(room);
+	gsl_matrix_free(right);
+}
+
+/* Fits columns that depend on each other, and overwrites the design matrix and the target. The shortest solution of the
+ * plain columns would spread the intercept over their weights. Here, each feature is centred and divided by its range,
+ * so that neither its origin nor its unit matters, and a constant gets no weight. Columns of 0 and 1 keep their scale.
+ * The weights of a category therefore have the sum 0, as in `ridge` and scikit-learn. */
+static void fit_centred(gsl_matrix *design, gsl_vector *target, gsl_vector *solution)
+{
+	double means[FEATURES_MAX + 1], factors[FEATURES_MAX + 1];
+	for (size_t j = 1; j < design->size2; j++) {
+		gsl_vector_view column = gsl_matrix_column(design, j);
+		const double range = gsl_vector_max(&column.vector) - gsl_vector_min(&column.vector);
+		if (isinf(range)) {
+			gsl_vector_set(solution, 0, range); /* the caller refuses this */
+			return;
+		}
+		means[j] = centre(&column.vector);
+		factors[j] = range > fmax(CONSTANT_SHARE * fabs(means[j]), DBL_MIN) ? 1 / range : 0;
+		gsl_vector_scale(&column.vector, factors[j]);
+	}
+	double intercept = centre(target);
+	solve_shortest(design, target, solution);
+	intercept += gsl_vector_get(solution, 0);
+	for (size_t j = 1; j < solution->size; j++) {
+		const double weight = gsl_vector_get(solution, j) * factors[j];
+		gsl_vector_set(solution, j, weight);
+		intercept -= weight * means[j];
+	}
+	gsl_vector_set(solution, 0, intercept);
+}
 
 static bool linear_train(
 	const void *settings, void *model, const struct dataset *sample, struct arena *arena, char error[256])
@@ -44,6 +107,9 @@ static bool linear_train(
 	double square_sum;
 	size_t rank;
 	gsl_multifit_linear_tsvd(design, target, SINGULAR_SHARE, solution, covariance, &square_sum, &rank, work);
+	if (rank < n_columns) {
+		fit_centred(design, target, solution);
+	}
 	linear->n_features = sample->n_features;
 	linear->intercept = gsl_vector_get(solution, 0);
 	bool finite = isfinite(linear->intercept);
