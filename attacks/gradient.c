@@ -58,7 +58,7 @@ static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_gradient),
 	{PARAM(REAL, "epsilon", struct attack_gradient, epsilon), .max = 10, .fallback = "0.1",
 		.help =
-			"size of the shift, in the features' unit (dimweight: natural logs; tables: standard deviations; digits: from 0 to 1)"},
+			"size of the shift, in the features' unit (dimweight: natural logs; readings: standard deviations, and categories do not move; fltrain: the model's inputs, which are standardised columns, or pixels from 0 to 1)"},
 	NORM_PARAM(struct attack_gradient),
 	PARAM_END,
 };

@@ -20,6 +20,9 @@ test('python/wording', find_program('test_wording.py'), suite: 'python', timeout
 # `./dev outputs` tries 2,000 sweeps.
 test('python/outputs', find_program('../laws/test_outputs.py'), args: '16', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)
+# `./dev law predictors` tries 100 tables.
+test('python/predictors', find_program('../laws/test_predictors.py'), args: '10', suite: 'python', timeout: 120,
+  env: python_environment, depends: synod)
 # `./dev failures` tries all cases.
 test('python/broken_twins', find_program('../laws/broken_twins.py'), args: '8', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)

@@ -329,7 +329,7 @@ static void put_workload(struct reader *reader, const void *settings)
 	PUT(reader->counts, "counts", (double)outline.n_training, (double)outline.n_items, (double)data->facts.n_items,
 		(double)outline.n_reports, (double)outline.n_fewest_reports, (double)data->facts.n_partial_vectors);
 	put_numbers(reader->cells, "scales", data->facts.feature_scales, outline.n_features);
-	put_numbers(reader->cells, "noise", data->noise_scales, outline.n_features);
+	put_numbers(reader->cells, "noise", data->facts.feature_scales, outline.n_features); /* as for attacks */
 	put_items(reader, data);
 }
 

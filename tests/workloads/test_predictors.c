@@ -227,6 +227,53 @@ TEST(test_gp)
 	arena_finish(&f.arena);
 }
 
+/* Ten sites take turns in a table, and the target also rises with time. The first rows would lack the later times, and
+ * every tenth row would have the same site. */
+TEST(test_gp_learns_from_a_whole_table)
+{
+	enum { N = 400, SITES = 10 };
+	static double x[N * 2], target[N];
+	for (size_t i = 0; i < N; i++) {
+		x[2 * i] = (double)i / N;
+		x[2 * i + 1] = (double)(i % SITES) / SITES;
+		target[i] = 8 * (x[2 * i] - .5) * (x[2 * i] - .5) + 4 * x[2 * i + 1];
+	}
+	struct fixture f = {.sample = {.n = N, .n_features = 2, .x = x, .target = target, .is_ordered = true}};
+	struct plugin_value value = plugin_make(&f.arena, &predictor_registry, "gp points=%d", N / SITES);
+	const void *model = train(&f, value);
+	for (size_t i = 0; i < N; i++) {
+		assert_true(fabs(method_of(value)->output(model, x + 2 * i) - target[i]) < .5);
+	}
+	arena_finish(&f.arena);
+}
+
+/* Two sites at 500 and 506, a site without rows, and a constant. The weights are those of the effects, whatever the origin. */
+TEST(test_linear_with_dependent_columns)
+{
+	enum { N = 12, P = 5 };
+	for (int origin = 0; origin <= 273; origin += 273) {
+		double x[N * P], target[N], weights[P];
+		for (size_t i = 0; i < N; i++) {
+			const double second = i % 4 == 0;
+			memcpy(
+				x + i * P, (double[P]){1 - second + origin, second, 0, .1 + origin, 1e6 + (double)i}, P * sizeof(*x));
+			target[i] = 500 + 6 * second + 2 * (double)i + origin;
+		}
+		struct fixture f = {.sample = {.n = N, .n_features = P, .x = x, .target = target}};
+		struct plugin_value value = plugin_make(&f.arena, &predictor_registry, "linear");
+		const void *model = train(&f, value);
+		method_of(value)->gradient(model, x, weights);
+		for (size_t j = 0; j < P; j++) {
+			assert_true(fabs(weights[j] - (double[P]){-3, 3, 0, 0, 2}[j]) < 1e-9);
+		}
+		assert_near(method_of(value)->output(model, (double[P]){origin, 0, 1, 7, 1e6}), 503 + origin, 1e-6);
+		x[P - 1] = -1e308;
+		x[2 * P - 1] = 1e308;
+		expect_refusal(&f, value, "too large");
+		arena_finish(&f.arena);
+	}
+}
+
 TEST(test_gp_refuses)
 {
 	char error[256] = "";

@@ -123,15 +123,30 @@ static void choose(struct gp_model *gp, const struct gp_settings *own, const dou
 	fit(r, y, gp->n, gp->noise, gp->factor, gp->alpha, &gp->variance);
 }
 
-/* Replaces the sample by n of its rows. Rows that validators have in common are in the order of their contributors, and
- * are taken evenly from all. Other rows are independent, and the first ones are taken. */
+/* 2^32 divided by the golden ratio. Its multiples cover the numbers of 32 bits evenly, and have no short period. */
+#define GOLDEN_STEP UINT32_C(0x9e3779b9)
+
+/* The i-th of the n rows that stand for a larger sample. */
+static size_t chosen_row(const struct dataset *sample, size_t i, size_t n)
+{
+	const size_t first = i * sample->n / n, end = (i + 1) * sample->n / n;
+	if (sample->is_ordered) {
+		/* One row of each of n equal parts. With a fixed step, all rows could have the same site or hour of the day. */
+		const uint32_t place = (uint32_t)i * GOLDEN_STEP;
+		return first + (size_t)((uint64_t)place * (end - first) >> 32);
+	}
+	/* The rows are independent, but those that validators have in common are in the order of their contributors. */
+	const bool common = sample->contributor != NULL && sample->contributor[0] != sample->contributor[sample->n - 1];
+	return common ? first : i;
+}
+
+/* Replaces the sample by n of its rows. */
 static void thin_out(struct dataset *sample, size_t n, struct arena *arena)
 {
 	uint32_t d = sample->n_features;
 	double *x = arena_array(arena, double, n *d), *target = arena_array(arena, double, n);
-	bool common = sample->contributor != NULL && sample->contributor[0] != sample->contributor[sample->n - 1];
 	for (size_t i = 0; i < n; i++) {
-		size_t row = common ? i * sample->n / n : i;
+		size_t row = chosen_row(sample, i, n);
 		memcpy(x + i * d, sample->x + row * d, d * sizeof(*x));
 		target[i] = sample->target[row];
 	}

@@ -415,6 +415,9 @@ bool samples_draw(const struct training *training, struct dataset *sample, struc
 									  : training_draw(training, shards, &own, poisoned, arena);
 	*sample = dataset_of(&rows, random_u64(&seeds));
 	sample->n_classes = items_n_classes(workload);
+	const bool is_shuffled = shards == SHARDS_SKEWED || (workload->data != NULL && workload->data->is_shuffled);
+	sample->is_ordered = dealt && !is_shuffled;
+	sample->cache = training->cache;
 	if (held_out == NULL) {
 		return true;
 	}
@@ -476,6 +479,8 @@ void samples_split(const struct dataset *sample, struct dataset *most, struct da
 	*most = dataset_of(&parts[0], sample->seed);
 	*aside = dataset_of(&parts[1], sample->seed);
 	most->n_classes = sample->n_classes;
+	most->is_ordered = sample->is_ordered;
+	most->cache = sample->cache;
 }
 
 bool drift_by(const struct predictor_common *common, const struct items_app *workload, sim_time at_ns, double *by)

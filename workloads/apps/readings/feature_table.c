@@ -214,8 +214,8 @@ static double sd_of(const double *first, size_t n, size_t stride)
 	return sqrt(squares / fmax(n_values, 1));
 }
 
-/* Keeps the names for the models. Attacks do not shift their numbers. */
-static const struct feature_names *describe_raw(struct feature_reader *own, double *scales)
+/* Keeps the names for the models. */
+static const struct feature_names *describe_raw(struct feature_reader *own)
 {
 	struct arena *arena = own->reader->arena;
 	struct feature_names *features = arena_array(arena, struct feature_names, own->n_columns);
@@ -225,7 +225,6 @@ static const struct feature_names *describe_raw(struct feature_reader *own, doub
 		const char **names = arena_array(arena, const char *, index->n);
 		for (uint32_t i = 0; i < index->n; i++) {
 			names[i] = arena_strdup(arena, index->names[i]);
-			scales[j] = 0;
 		}
 		features[j] = (struct feature_names){names, index->n};
 	}
@@ -238,19 +237,17 @@ static void describe(struct feature_reader *own)
 	struct readings_data *data = reader->data;
 	struct items_data *facts = &data->facts;
 	double *scales = arena_array(reader->arena, double, own->n_features);
-	double *noise = arena_array(reader->arena, double, own->n_features);
-	for (uint32_t j = 0; j < own->n_features; j++) {
-		scales[j] = sd_of(data->values + j, data->n_rows, own->n_features * sizeof(double));
-	}
 	for (const struct feature_column *at = own->columns; at < own->columns + own->n_columns; at++) {
-		noise[at->first] = at->names.n == 0 ? scales[at->first] : 0;
+		if (at->names.n == 0) { /* neither noise nor attacks shift a name */
+			scales[at->first] = sd_of(data->values + at->first, data->n_rows, own->n_features * sizeof(double));
+		}
 	}
 	struct table_names *names = arena_new(reader->arena, struct table_names);
-	*names = (struct table_names){reader->table->column_names[own->target],
-		reader->keys->raw ? describe_raw(own, scales) : NULL, data->class_names};
+	*names = (struct table_names){
+		reader->table->column_names[own->target], reader->keys->raw ? describe_raw(own) : NULL, data->class_names};
 	data->names = names;
 	facts->feature_scales = scales;
-	data->noise_scales = noise;
+	facts->is_shuffled = !reader->keys->in_order;
 	facts->n_validators = VALIDATORS_DEFAULT;
 	facts->low = facts->high = data->rows[0].truth;
 	for (size_t i = 0; i < data->n_rows; i++) {
@@ -286,7 +283,7 @@ static void observe(const void *settings, struct random_stream *stream, const st
 	double noise = ((const struct readings *)settings)->noise;
 	memcpy(seen, item->features, data->app.n_features * sizeof(*seen));
 	for (uint32_t j = 0; j < data->app.n_features && noise > 0; j++) {
-		seen[j] += noise * data->noise_scales[j] * random_normal(stream);
+		seen[j] += noise * data->facts.feature_scales[j] * random_normal(stream);
 	}
 }
 

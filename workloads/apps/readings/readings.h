@@ -88,7 +88,6 @@ struct readings_data {
 	const bool *gaps;                /* by value: it stands in for a missing one; NULL: no vector has a gap */
 	/* Features. */
 	const struct table_names *names;
-	const double *noise_scales; /* the standard deviation of each; 0 for those that stand for a name */
 };
 
 static inline const struct readings_data *data_of(const void *settings)

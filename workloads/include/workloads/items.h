@@ -27,15 +27,16 @@ struct items_data {
 	sim_time lasts_ns;     /* SIM_NEVER: unlimited */
 	const char *predictor; /* NULL: that of all applications */
 
-	uint32_t n_classes;              /* values are classes from 0; 0: they are numbers */
-	double low, high;                /* the range of the values */
-	const double *feature_scales;    /* the standard deviation of each feature; NULL: there are no features */
-	uint64_t key[2];                 /* identifies the training rows */
-	bool has_gaps;                   /* some source does not report some item */
+	uint32_t n_classes;           /* values are classes from 0; 0: they are numbers */
+	double low, high;             /* the range of the values */
+	const double *feature_scales; /* the standard deviation of each feature, or 0 for a category; NULL: no features */
+	uint64_t key[2];              /* identifies the training rows */
+	bool has_gaps;                /* some source does not report some item */
 	const char *const *source_names; /* by validator; NULL: there are no sources */
 	uint64_t n_partial_vectors;      /* reports that are vectors, and lack some of their numbers */
 	const char *const *class_names;
 	bool has_probabilities; /* a report has one for each class, and a decision's value is its likeliest class */
+	bool is_shuffled;       /* `table_row` gives the rows in a random order */
 };
 
 struct items_app {

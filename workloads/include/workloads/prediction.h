@@ -21,7 +21,8 @@ struct item {
 };
 
 struct items_app;
-struct program; /* workloads/program.h */
+struct model_cache; /* workloads/models.h */
+struct program;     /* workloads/program.h */
 
 /* A training or test sample as one validator sees it: row i is x[i * n_features ...]. */
 struct dataset {
@@ -34,9 +35,11 @@ struct dataset {
 	/* In a training sample: the validator that contributed each row, and whether the row is poisoned. */
 	const uint32_t *contributor;
 	const bool *poisoned;
-	struct program *program; /* for predictors with `external` */
-	uint32_t model;          /* the number of their model: the validator */
-	uint32_t n_classes;      /* targets are classes from 0; 0: they are numbers */
+	struct program *program;   /* for predictors with `external` */
+	uint32_t model;            /* the number of their model: the validator */
+	uint32_t n_classes;        /* targets are classes from 0; 0: they are numbers */
+	bool is_ordered;           /* the rows follow the order of a table, such as that of time */
+	struct model_cache *cache; /* as in struct training */
 };
 
 /* Rows of a training sample before the training, while they may still be poisoned. */
@@ -164,7 +167,8 @@ struct training {
 	/* Called with the sample before the training. NULL: not called. */
 	void (*watch)(const void *context, const struct training *training, const struct dataset *sample);
 	const void *context;
-	struct program *program; /* of the run, for predictors with `external`; NULL: none */
+	struct program *program;   /* of the run, for predictors with `external`; NULL: none */
+	struct model_cache *cache; /* for work that several trainings have in common; NULL: none */
 };
 
 /* Draws the validator's training sample, trains, and measures the error on a clean held-out sample of the same size and
