@@ -6,6 +6,7 @@
 #include "studies/crash.h"
 #include "pool.h"
 #include "scenarios/study.h"
+#include "workloads/cache_loans.h"
 #include "workloads/models.h"
 
 #include <math.h>
@@ -184,7 +185,6 @@ static struct run_request request_of(const struct sweep *sweep, uint64_t run)
 		.replication = run % sweep->n_replications,
 		.verbose = request->verbose,
 		.memory = {sweep->memory, request->n_threads},
-		.models = sweep->models,
 		.settings = variant == NULL ? NULL : scenario_point(variant, 0),
 	};
 }
@@ -220,6 +220,14 @@ static void note_violation(void *context, uint64_t run, const char *reason)
 	pthread_mutex_unlock(&sweep->lock);
 }
 
+/* A stopping rule or a search returns to earlier replications at each point, so its runs keep all models. */
+static struct model_cache *lend_models(const struct sweep *sweep, uint64_t replication)
+{
+	const struct scenario_file *file = sweep->request->file;
+	const bool returns = scenario_search(file) != NULL || scenario_point(file, 0)->until.n > 0;
+	return model_cache_lend(sweep->models, returns ? 0 : replication);
+}
+
 static void execute(void *context, unsigned thread, uint64_t run)
 {
 	struct sweep *sweep = context;
@@ -234,7 +242,9 @@ static void execute(void *context, unsigned thread, uint64_t run)
 	char why[256];
 	own->run = run;
 	own->began_s = clock_s(CLOCK_MONOTONIC);
+	request.models = lend_models(sweep, request.replication);
 	bool ran = run_one(&request, &blocks, &summary, why);
+	model_cache_give_back(request.models);
 	crash_leave();
 	if (!ran) {
 		run_blocks_finish(&blocks);

@@ -18,6 +18,8 @@
 
 #include "base/facts.h"
 #include "tables/take_columns.h"
+#include "workloads/plugin_key.h"
+#include "workloads/shared_block.h"
 #include "workloads/xgboost_version.h"
 
 #include <math.h>
@@ -297,7 +299,7 @@ static bool learn(const struct xgboost *xgboost, const struct trees_settings *ow
 	return learned;
 }
 
-static bool trees_train(
+static bool train_anew(
 	const void *settings, void *model, const struct dataset *sample, struct arena *arena, char error[256])
 {
 	struct xgboost xgboost;
@@ -335,6 +337,51 @@ static bool trees_train(
 	}
 	arena_finish(&scratch);
 	return learned;
+}
+
+struct trees_request {
+	const struct trees_settings *settings;
+	const struct dataset *sample;
+};
+
+struct shared_trees {
+	struct trees_model model;
+	bool learned;
+	char error[256];
+};
+
+static const void *train_shared(const void *context, struct arena *arena)
+{
+	const struct trees_request *request = context;
+	struct shared_trees *shared = arena_new(arena, struct shared_trees);
+	shared->learned = train_anew(request->settings, &shared->model, request->sample, arena, shared->error);
+	return shared;
+}
+
+extern const struct predictor member_trees, member_forest;
+
+/* Trees that draw neither rows nor features depend only on their settings and their sample. Validators, points and
+ * replications with the same sample therefore share them. */
+static bool trees_train(
+	const void *settings, void *model, const struct dataset *sample, struct arena *arena, char error[256])
+{
+	const struct trees_settings *own = settings;
+	if (sample->cache == NULL || own->subsample < 1 || own->colsample < 1) {
+		return train_anew(settings, model, sample, arena, error);
+	}
+	uint64_t key[2] = {sample->n, sample->n_features};
+	/* The two members have all parameters of this file, and none of those that choose the sample. */
+	key_add_plugin(key, &(struct plugin_value){&member_trees.plugin, (void *)(uintptr_t)settings}, NULL);
+	key_add_plugin(key, &(struct plugin_value){&member_forest.plugin, (void *)(uintptr_t)settings}, NULL);
+	key_add(key, sample->x, sample->n * sample->n_features * sizeof(*sample->x));
+	key_add(key, sample->target, sample->n * sizeof(*sample->target));
+	const struct shared_trees *shared = shared_block_take(
+		sample->cache, key, train_shared, &(struct trees_request){own, sample}, arena);
+	*(struct trees_model *)model = shared->model;
+	if (!shared->learned) {
+		memcpy(error, shared->error, sizeof(shared->error));
+	}
+	return shared->learned;
 }
 
 #else

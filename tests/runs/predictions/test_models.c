@@ -2,9 +2,12 @@
  * has poisoned it, and that each model is trained once. */
 #include "study.h"
 
+#include "workloads/cache_loans.h"
 #include "workloads/models.h"
 #include "workloads/items.h"
+#include "workloads/shared_block.h"
 #include "workloads/workload.h"
+#include "workloads/xgboost_version.h"
 
 #include <math.h>
 #include <pthread.h>
@@ -411,17 +414,12 @@ TEST(what_is_recorded_changes_nothing)
 	}
 }
 
-static size_t n_trained(const char *sweep)
+/* Runs a sweep in its usual order, closes it, and returns the number of models and blocks that the cache has made. */
+static size_t n_made(struct study *study, size_t n_replications, size_t bytes_max)
 {
-	struct study *study = study_open(
-		"seed: 5\nreplications: 2\nvalidators: 4\nprotocol: none\nstop: {items: 3}\n"
-		"network: {latency: {kind: constant, value: 10 ms}}\nworkload: dimweight\n"
-		"predictor: {kind: linear, train: 50, shards: own}\n"
-		"attacks: [{kind: random, fraction: 0}, {kind: label-flip, nodes: [0], share: 0.5}]\nsweep: {%s}\n",
-		sweep);
-	struct model_cache *cache = model_cache_create(MODEL_CACHE_BYTES);
-	for (size_t point = 0; point < study->n_points; point++) {
-		for (size_t replication = 0; replication < 2; replication++) {
+	struct model_cache *cache = model_cache_create(bytes_max);
+	for (size_t replication = 0; replication < n_replications; replication++) {
+		for (size_t point = 0; point < study->n_points; point++) {
 			struct run_blocks blocks = {0};
 			struct run_summary summary;
 			struct run_request request = {
@@ -429,10 +427,11 @@ static size_t n_trained(const char *sweep)
 				.schemas = &study->schemas,
 				.point = point,
 				.replication = replication,
-				.models = cache,
+				.models = model_cache_lend(cache, replication),
 			};
 			char error[256];
 			assert_true(run_one(&request, &blocks, &summary, error));
+			model_cache_give_back(request.models);
 			/* As without the cache. */
 			struct outcome *outcome = study_run(study, point, replication);
 			assert_string_equal(outcome->summary.digest, summary.digest);
@@ -444,6 +443,85 @@ static size_t n_trained(const char *sweep)
 	model_cache_destroy(cache);
 	study_close(study);
 	return n;
+}
+
+#define SWEPT \
+	"seed: 5\nreplications: 6\nvalidators: 4\nprotocol: none\nstop: {items: 3}\n" \
+	"network: {latency: {kind: constant, value: 10 ms}}\n"
+
+static size_t n_trained(const char *sweep)
+{
+	struct study *study = study_open(SWEPT
+		"workload: dimweight\npredictor: {kind: linear, train: 50, shards: own}\n"
+		"attacks: [{kind: random, fraction: 0}, {kind: label-flip, nodes: [0], share: 0.5}]\nsweep: {%s}\n",
+		sweep);
+	return n_made(study, 2, MODEL_CACHE_BYTES);
+}
+
+/* The cache has room for about eight models, and each replication needs four. */
+TEST(finished_replications_make_room)
+{
+	struct study *study = study_open(
+		SWEPT "workload: dimweight\npredictor: {kind: linear, train: 50}\nsweep: {aggregator: [mean, median]}\n");
+	assert_int_equal(n_made(study, 6, 512 << 10), 6 * 4);
+}
+
+static const void *make_seven(const void *context, struct arena *arena)
+{
+	int *block = arena_new(arena, int);
+	*block = 7;
+	return block;
+}
+
+/* A cache of one byte is full after one block. */
+TEST(a_block_stays_while_it_is_used_or_there_is_room)
+{
+	const uint64_t first[2] = {1, 1}, second[2] = {2, 2};
+	struct arena arena = {0};
+	struct model_cache *cache = model_cache_create(1), *slow = model_cache_lend(cache, 0);
+	const int *block = shared_block_take(slow, first, make_seven, NULL, &arena);
+	struct model_cache *fast = model_cache_lend(cache, 1);
+	shared_block_take(fast, second, make_seven, NULL, &arena);
+	assert_int_equal(model_cache_count(cache), 1); /* the slow run still reads the first block */
+	model_cache_give_back(slow);
+	model_cache_give_back(fast);
+	for (uint64_t replication = 5; replication <= 6; replication++) {
+		struct model_cache *loan = model_cache_lend(cache, replication);
+		if (replication == 5) {
+			assert_ptr_equal(shared_block_take(loan, first, make_seven, NULL, &arena), block);
+			assert_int_equal(*block, 7);
+		}
+		shared_block_take(loan, second, make_seven, NULL, &arena);
+		assert_int_equal(model_cache_count(cache), replication == 5 ? 1 : 2);
+		model_cache_give_back(loan);
+	}
+	model_cache_destroy(cache);
+	arena_finish(&arena);
+}
+
+static size_t n_trees(const char *workload, const char *keys, size_t bytes_max)
+{
+	return n_made(study_open(SWEPT "workload: %s\npredictor: {kind: trees, rounds: 1, %s}\n"
+								   "sweep: {predictor.depth: [1, 2]}\n",
+					  workload, keys),
+		2, bytes_max);
+}
+
+/* Two replications of two points have 16 models. Their trees are further entries of the cache. */
+TEST(trees_that_draw_nothing_are_grown_once)
+{
+	char version[XGBOOST_VERSION_BYTES];
+	if (xgboost_version(version) == NULL) {
+		skip_without("XGBoost");
+	}
+	const char *table = "{kind: readings, data: digits, classes: off, training: 0.1}";
+	assert_int_equal(n_trees(table, "shards: own", MODEL_CACHE_BYTES), 16 + 2 * 4);
+	assert_int_equal(n_trees(table, "shards: shared", MODEL_CACHE_BYTES), 16 + 2);
+	assert_int_equal(n_trees(table, "subsample: 0.5", MODEL_CACHE_BYTES), 16);
+	assert_int_equal(n_trees(table, "colsample: 0.5", MODEL_CACHE_BYTES), 16);
+	assert_int_equal(n_trees(table, "label_noise: 0.5", MODEL_CACHE_BYTES), 16 + 16);
+	assert_int_equal(n_trees("dimweight", "train: 50, shards: shared", MODEL_CACHE_BYTES), 16 + 2 * 2);
+	assert_true(n_trees(table, "shards: own", 300 << 10) < 16); /* the results hold in a full cache too */
 }
 
 /* Two replications of four validators, and what each swept key makes of them. */

@@ -3,9 +3,8 @@
  * A model is trained once for each combination of workload, predictor, data, seed and poisoning. All runs and threads
  * that need it read the same copy, so that the points of a sweep share their models.
  *
- * The cache is bounded and never discards a model. A sweep returns to a model only after all replications of a point,
- * so that discarding the oldest models would leave no hits. When the cache is full, further models are trained for
- * their own run. */
+ * The cache is bounded. When it is full, further models are trained for their own run. A sweep makes room by dropping
+ * the models of its finished replications, whose seeds never return. */
 #ifndef WORKLOADS_MODELS_H
 #define WORKLOADS_MODELS_H
 
