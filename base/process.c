@@ -385,8 +385,9 @@ bool process_question(struct process *process, const struct process_message *que
 		}
 		if (left_ns <= 0) {
 			return fail(process, why,
-				left > 0 ? "the program did not read its input within %g s of real time"
-						 : "the program did not answer within %g s of real time",
+				left > 0
+					? "the program did not read its input within %g s of real time"
+					: "the program did not answer within %g s of real time: if it needs longer, raise its `patience`",
 				sim_time_to_s(patience_ns));
 		}
 		struct pollfd ends[] = {{.fd = process->out, .events = POLLIN}, {.fd = process->in, .events = POLLOUT}};

@@ -6,6 +6,7 @@ import('python').find_installation().install_sources(
   'synod/comparison.py',
   'synod/estimators.py',
   'synod/figure.py',
+  'synod/fits.py',
   'synod/frames.py',
   'synod/graphs.py',
   'synod/joins.py',

@@ -1,4 +1,4 @@
-"""A model of scikit-learn or PyTorch as a value in a scenario. serve.py runs it, in a process for each run."""
+"""A model of scikit-learn or PyTorch as a value in a scenario. serve.py runs it in another process."""
 from __future__ import annotations
 
 import contextlib
@@ -11,9 +11,12 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from .estimators import InTurn, check, is_classifier, printed
+from .fits import is_from_libraries
 from .program import note
 from .trained_module import TrainedModule
 from .unpacking import closure_of
+
+FIT_PATIENCE = "1000 s"  # the largest that the program takes; a fit is much longer than other answers
 
 
 @dataclass(frozen=True, eq=False)
@@ -86,7 +89,9 @@ def predictor(estimator: Any, **keys: Any) -> Model:
     if hasattr(estimator, "n_features_in_"):
         note("the estimator is already fitted, but each validator fits a new clone to its own rows")
     keys = {"name": printed(estimator), "batch": True, "classifier": is_classifier(estimator), "gradient": True,
-            **keys}
+            "patience": FIT_PATIENCE, **keys}
+    if is_from_libraries(estimator.estimators if isinstance(estimator, InTurn) else estimator):
+        keys.setdefault("reuse", True)
     return Model(type(estimator).__name__, {"estimator": copied(estimator)}, keys, True)
 
 

@@ -9,6 +9,7 @@ from typing import Any
 import numpy
 
 from .estimators import InTurn, clone, parameters_of
+from .fits import Fits
 from .serve import Message, note
 from .trained_module import TrainedModule
 from .unpacking import seed_generators
@@ -19,6 +20,7 @@ FLAT = ("the attacks `gradient` and `pgd` cannot measure this model's robustness
         "zero, as for trees: a stronger attack may change more predictions")
 SATURATED = ("the attacks `gradient` and `pgd` may overstate this model's robustness, since its gradient is zero at "
              "some rows, as when a probability is rounded to 1: let it give logits, as `decision_function` does")
+FITS = Fits()  # of the process, which may serve many runs
 
 
 def restored(numbers: Any, column: Any) -> Any:
@@ -177,12 +179,14 @@ class Estimators:
         if isinstance(model, TrainedModule) and self.has_classes:
             model.fit(x, y, list(range(question["classes"]) if self.rows.labels is None else self.rows.labels))
         else:
-            model.fit(x, y)
+            model = FITS.fitted(model, x, y, question["seed"])
         if len(self.forms) > 1:
             model.predict(x[:1])  # may fail only now
         return model
 
     def train(self, question: Message) -> Message:
+        if not self.fitted:
+            FITS.begin_run(question["seed"])
         errors: list[Exception] = []
         for form in self.forms:
             try:

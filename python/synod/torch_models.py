@@ -12,14 +12,12 @@ import torch
 from torch.utils.data import DataLoader
 
 from .labels import CLASSES, NUMBERS, ONE_CLASS, checked, codes_of, form_of
-from .models import Model, details_of
+from .models import FIT_PATIENCE, Model, details_of
 from .partitions import index_list, index_lists
 from .serve_fit import takes
 from .snapshots import LARGE_BYTES, Snapshot
 from .torch_data import Rows, dataset_of, in_this_process
 from .torch_modules import as_inputs, on_trial, scores_of, shared_names, tensors_of
-
-FIT_PATIENCE = "1000 s"  # the largest that the program takes; a local training is much longer than a gradient
 
 
 def model_of(module: Any, loss: Any, fit: Any, keys: dict[str, Any]) -> Model:

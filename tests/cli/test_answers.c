@@ -118,7 +118,8 @@ TEST(failures_end_the_run)
 		{"while read x; do echo '{\"y\": [true]}'; done", "other than a number in `y`, at place 0"},
 		{"while read x; do echo '{\"y\": [null]}'; done", "the program's prediction is not a finite number"},
 		{"read x; echo '{}\n{}'; cat", "the program wrote more than one answer: '{}"},
-		{"sleep 99 & echo $! >>pids; cat >/dev/null", "the program did not answer within 0.5 s"},
+		{"sleep 99 & echo $! >>pids; cat >/dev/null",
+			"within 0.5 s of real time: if it needs longer, raise its `patience`"},
 	};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		write_file("broken.sh", cases[i].program);

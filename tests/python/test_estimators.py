@@ -11,12 +11,13 @@ from forked_server import forked_server  # noqa: E402
 
 import numpy  # noqa: E402
 import pandas  # noqa: E402
-from sklearn import compose, datasets, ensemble, impute, linear_model, model_selection  # noqa: E402
+from sklearn import compose, datasets, dummy, ensemble, impute, linear_model, model_selection  # noqa: E402
 from sklearn import neighbors, preprocessing, svm, tree  # noqa: E402
 from sklearn.base import BaseEstimator, clone  # noqa: E402
 from sklearn.feature_extraction.text import TfidfVectorizer  # noqa: E402
 from sklearn.linear_model import LogisticRegression, Ridge  # noqa: E402
 from sklearn.pipeline import make_pipeline  # noqa: E402
+from synod.fits import Fits  # noqa: E402
 
 columns = compose.make_column_transformer
 
@@ -196,6 +197,48 @@ class Estimators(Case):
         self.assertEqual(list(swept.runs["predictor.ridge__alpha"]), [.1, .1, 1e4, 1e4])
         self.assertEqual(list(swept.runs["mae"][::2]), list(named["mae"][:2]))
         self.assertEqual(swept.runs["mae"].nunique(), 4)
+
+    def test_an_attack_has_the_same_budget_against_built_in_models(self):
+        houses = HOUSES[["state", "area", "rooms", "price"]]
+        own = make_pipeline(columns((preprocessing.OneHotEncoder(), ["state"]), remainder="passthrough"), Ridge())
+        shifts = [synod.run(readings(houses, model, target="price"), validators=2, aggregator="mean",
+                            attacks=[{"kind": "gradient", "nodes": [0]}]).runs["shift"][0] for model in ("ridge", own)]
+        self.assertGreater(shifts[0], 1)
+        self.assertAlmostEqual(*shifts, 6)
+
+    def test_only_the_estimators_of_libraries_keep_their_process(self):
+        class Own(Ridge):
+            pass
+
+        def scaled(function):
+            return make_pipeline(preprocessing.FunctionTransformer(function), Ridge())
+
+        for model in Ridge(), scaled(numpy.log1p), [Ridge(), svm.SVR()], make_pipeline(mixed(), Ridge()):
+            self.assertIs(synod.predictor(model).keys["reuse"], True)
+        for model in Own(), scaled(lambda x: x), [Ridge(), Own()], Counting("log"):
+            self.assertNotIn("reuse", synod.predictor(model).keys)
+        self.assertIs(synod.predictor(Ridge(), reuse=False).keys["reuse"], False)
+        self.assertEqual(synod.predictor(Own()).keys["patience"], "1000 s")
+
+    def test_a_fit_is_shared_only_if_nothing_differs(self):
+        fits, x, y = Fits(), HOUSES[["area", "rooms"]], HOUSES["price"]
+        first = fits.fitted(Ridge(), x, y, 1)
+        self.assertIs(fits.fitted(Ridge(), HOUSES[["area", "rooms"]], y, 1), first)
+        for other in (Ridge(2), x, y, 1), (Ridge(), x + 1, y, 1), (Ridge(), x, y + 1, 1), (Ridge(), x, y, 2):
+            self.assertIsNot(fits.fitted(*other), first)
+        self.assertIsNot(fits.fitted(Counting("log"), x, y, 1), fits.fitted(Counting("log"), x, y, 1))
+        fits.begin_run(9)
+        self.assertIsNot(fits.fitted(Ridge(), x, y, 1), first)
+
+    def test_points_that_share_fits_have_their_own_numbers(self):
+        scenario = {**readings(HOUSES[["area", "rooms", "grade"]], target="grade"), "validators": 3, "replications": 2,
+                    "attacks": [{"kind": "label-flip", "count": 1}], "stop": {"items": 12}}
+        sweep = {"attacks.0.count": [0, 1], "predictor.retrain": ["off", "50 ms"]}
+        guessing = dummy.DummyClassifier(strategy="uniform", random_state=numpy.random.RandomState(1))  # predicting changes it
+        for model in ensemble.RandomForestClassifier(3), guessing:
+            digests = [list(synod.run(scenario, predictor=synod.predictor(model, **keys), sweep=sweep,
+                                      jobs=jobs).runs["digest"]) for keys, jobs in (({"reuse": False}, 1), ({}, 1), ({}, 2))]
+            self.assertEqual(digests[1:], [digests[0]] * 2)
 
     def test_a_parameter_keeps_the_name_of_a_later_key(self):
         class Constant(BaseEstimator):

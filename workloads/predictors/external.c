@@ -190,8 +190,9 @@ static bool external_train(
 	const char *fields = own->gradient ? "y, sd, gradient" : "y, sd";
 	program_use(model->program, &own->program,
 		items_have_probabilities(model->workload) ? "y, sd, gradient, probabilities" : fields);
-	if (model->is_first && own->reuse) {
-		program_borrow(model->program, rule_programs_process(own->program.command));
+	struct process *kept = model->is_first && own->reuse ? rule_programs_process(own->program.command) : NULL;
+	if (kept != NULL) {
+		program_borrow(model->program, kept);
 	}
 	if (model->is_first && (own->reuse || own->batch || own->raw || own->file != NULL)) {
 		ask_to_begin(model);
@@ -448,7 +449,8 @@ static const struct param params[] = {
 		.help =
 			"attacks ask the question `gradient`, with one row `x`, the features' `scales`, and their step `reach` in these units; the answer's `gradient` is that of `y`, or of the runner-up's score minus the predicted class's; after the answer `{}`, they use finite differences"},
 	{PARAM(BOOL, "reuse", struct external_settings, reuse), .fallback = "off",
-		.help = "one process serves all runs of a thread, and must forget its models at each question `begin`"},
+		.help =
+			"one process serves all runs of a thread, and must forget its models at each question `begin`; a thread keeps the processes of its first four commands"},
 	PARAM_END,
 };
 

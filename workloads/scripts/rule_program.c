@@ -16,6 +16,7 @@ struct server {
 	char *command;
 	bool is_copy;   /* it answers the trials of a rule with a state */
 	bool has_state; /* the program has said so in this run */
+	bool predicts;  /* it serves a predictor */
 	uint64_t next_turn;
 	struct process process;
 	struct program *program; /* of the present run; NULL: it has not asked yet */
@@ -91,9 +92,18 @@ static struct server *server_for(const char *command, bool is_copy)
 	return server;
 }
 
+/* A process keeps its libraries and models, and a sweep may compare dozens of predictors on dozens of threads. */
+#define PREDICTORS_MAX 4
+
 struct process *rule_programs_process(const char *command)
 {
-	return &server_for(command, false)->process;
+	unsigned n_predictors = 0;
+	for (const struct server *other = thread.servers; other != NULL; other = other->next) {
+		n_predictors += other->predicts;
+	}
+	struct server *server = server_for(command, false);
+	server->predicts |= n_predictors < PREDICTORS_MAX;
+	return server->predicts ? &server->process : NULL;
 }
 
 static struct server *server_of_rule(const struct rule_program_settings *settings)

@@ -53,7 +53,8 @@ struct lie_context {
 	struct script_memory_room room;
 };
 
-/* The process that serves this command in all runs of this thread. It may not have started yet. */
+/* The process that serves this predictor's command in all runs of this thread. It may not have started yet. NULL: the
+ * thread keeps too many such processes, so the run needs its own. */
 struct process *rule_programs_process(const char *command);
 
 /* The rules that this thread calls between the two functions belong to one run, and report to its host. Outside a run, as
