@@ -202,8 +202,8 @@ class Faults(unittest.TestCase):
     def test_a_crash_of_a_dead_leader_is_idle(self):
         def idle(time):
             crash = {"kind": "crash", "nodes": "leader"}
-            return notes(run(protocol="raft", validators=5, faults=[crash | {"from": "100 ms"}, crash | {"from": time}]),
-                         "idle-part")
+            faults = [crash | {"from": "100 ms"}, crash | {"from": time}]
+            return notes(run(protocol="raft", validators=5, faults=faults), "idle-part")
         self.assertIn("faults.1 (crash) had no effect", idle("110 ms"))
         self.assertEqual(idle("1.9 s"), "")
 
