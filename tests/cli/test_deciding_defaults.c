@@ -218,11 +218,11 @@ TEST(the_election_of_raft_is_not_blamed_on_the_timeout_of_clients)
 TEST(a_wait_for_the_end_of_a_fault_is_blamed_on_no_timer)
 {
 	write_file("s.yaml",
-		"validators: 5\nprotocol: raft\nworkload: {kind: vector, arrivals: 20 /s}\nstop: {time: 10 s}\n"
-		"faults: [{kind: isolate, nodes: [3, 4], from: 1 s, lasts: 6 s}]\n");
+		"validators: 7\nprotocol: raft\nworkload: {kind: vector, arrivals: 20 /s}\nstop: {time: 10 s}\n"
+		"faults: [{kind: isolate, nodes: [5, 6], from: 1 s, lasts: 6 s}]\n");
 	expect_named("--kpi latency_mean_s", "");
 	expect_named("--kpi latency_mean_s --set faults.0.lasts=off", "");
-	expect_named("--kpi latency_mean_s,messages_per_item --set protocol=pbft --set workload.kind=requests", "");
+	expect_named("--kpi latency_mean_s,messages_per_item --set protocol=pbft", "");
 }
 
 /* Each item takes the stated deadline, which happens to resemble the election timeout. */
@@ -248,8 +248,8 @@ TEST(lost_predictions_wait_for_the_timeout_of_clients)
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: {kind: vector, quorum: n, arrivals: 20 /s}\nstop: {items: 100}\n");
 	only_first_says("--set network.loss=0.05", "", "waited for the default `workload.client_timeout`");
-	only_first_says("--set 'faults=[{kind: loss, probability: 0.05}]'", "--set 'faults=[{kind: loss, probability: 0}]'",
-		"waited for the default `workload.client_timeout`");
+	only_first_says("--set 'faults=[{kind: loss, probability: 0.05, among: all}]'",
+		"--set 'faults=[{kind: loss, probability: 0.05}]'", "waited for the default `workload.client_timeout`");
 }
 
 /* Five of seven sensors agree in each row, and the two others differ from them by 1. */

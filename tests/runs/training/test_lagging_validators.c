@@ -26,7 +26,8 @@ TEST(a_cut_costs_no_more_than_a_crash)
 		const char *protocol = protocols[i / 2], *kind = kinds[i % 2];
 		for (int turn = 0; turn < 7; turn++) {
 			char span[60];
-			snprintf(span, sizeof(span), "from: %d ms%s", 500 + 80 * turn, turn % 2 == 0 ? ", lasts: 2 s" : "");
+			snprintf(
+				span, sizeof(span), "from: %d ms%s", 500 + 80 * turn, turn % 2 == 0 ? ", lasts: 2 s" : ", lasts: 20 s");
 			assert_true(
 				outage_s(protocol, kind, span, "rounds: 54") < 1.5 * outage_s(protocol, "crash", span, "rounds: 54"));
 			snprintf(span, sizeof(span), "from: %d ms, lasts: 6 s", 1500 + 1000 * turn);
