@@ -538,38 +538,38 @@ static void observe(struct node *node, const struct message *message)
 	}
 }
 
-/* Handles a message of an earlier view. Only the view in which f+1 others work counts, so that an attacker cannot
- * displace its commits by naming a later one. */
-static __attribute__((noinline)) void on_earlier_view(struct node *node, const struct message *message)
+/* Whether a message of an earlier view may still prove a decision. Only the view in which f+1 others work counts, so that an
+ * attacker cannot displace its commits by naming a later one. */
+static bool is_observed(const struct node *node, const struct message *message)
 {
 	const struct pbft *pbft = pbft_of(node);
-	if (!pbft->changing || message->view != pbft->others_view || message->kind == PBFT_PREPARE ||
-		message->instance <= pbft->executed || pbft_settings_of(node)->has_rules_of_1_1) {
+	return pbft->changing && message->view == pbft->others_view && message->kind != PBFT_PREPARE &&
+		message->instance > pbft->executed && !pbft_settings_of(node)->has_rules_of_1_1;
+}
+
+/* Drops a late message, and buffers an early one. It is a function of its own to keep the common case short. */
+static __attribute__((noinline)) void on_other_time(struct node *node, const struct message *message)
+{
+	const bool is_earlier = message->view < pbft_of(node)->view;
+	if (message->instance <= pbft_of(node)->stable || (is_earlier && !is_observed(node, message))) {
 		return;
 	}
-	if (message->instance <= pbft_high_watermark(node)) {
+	if (is_earlier && message->instance <= pbft_high_watermark(node)) {
 		observe(node, message);
 	} else {
 		pbft_buffer(node, message);
 	}
 }
 
-/* Whether a message is for the current view and between the watermarks. Early messages are buffered. */
+/* Whether a message is for the current view and between the watermarks. Other messages are handled here. */
 static inline bool in_time(struct node *node, const struct message *message)
 {
-	struct pbft *pbft = pbft_of(node);
-	if (message->view == pbft->view && !pbft->changing && message->instance > pbft->stable &&
-		message->instance <= pbft_high_watermark(node)) {
+	const struct pbft *pbft = pbft_of(node);
+	const uint64_t offset = message->instance - pbft->stable - 1; /* it wraps around up to the low watermark */
+	if (message->view == pbft->view && !pbft->changing && offset < (uint64_t)pbft_settings_of(node)->watermark_window) {
 		return true;
 	}
-	if (message->instance <= pbft->stable) {
-		return false; /* the message is late */
-	}
-	if (message->view < pbft->view) {
-		on_earlier_view(node, message);
-	} else {
-		pbft_buffer(node, message);
-	}
+	on_other_time(node, message);
 	return false;
 }
 

@@ -385,12 +385,10 @@ static inline const void *pbft_stretch(
 	return copy;
 }
 
-/* The slot for an instance: number mod L, without a division if L is a power of 2. */
+/* The slot for an instance: number mod L. */
 static inline struct pbft_slot *pbft_place(const struct node *node, uint64_t instance)
 {
-	uint64_t window = (uint64_t)pbft_settings_of(node)->watermark_window;
-	uint64_t at = (window & (window - 1)) == 0 ? instance & (window - 1) : instance % window;
-	return &pbft_of(node)->slots[at];
+	return &pbft_of(node)->slots[instance % (uint64_t)pbft_settings_of(node)->watermark_window];
 }
 
 static inline uint64_t pbft_high_watermark(const struct node *node)
