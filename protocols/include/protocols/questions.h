@@ -8,6 +8,7 @@
 /* Keys that mean the same in all protocols that have them, for messages and their places in the scenario. */
 #define PROTOCOL_KEY_BATCH "protocol.batch"
 #define PROTOCOL_KEY_CHECKPOINTS "protocol.checkpoint_interval"
+#define PROTOCOL_KEY_ELECTION "protocol.election_timeout"
 #define PROTOCOL_KEY_GROWTH "protocol.timeout_growth"
 #define PROTOCOL_KEY_HEARTBEAT "protocol.heartbeat"
 #define PROTOCOL_KEY_WINDOW "protocol.window"
