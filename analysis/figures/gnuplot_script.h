@@ -159,7 +159,7 @@ bool plot_end(struct plot *plot, struct results_error *error);
 
 /* These write the first and the last lines of the script, for plot_begin, plot_panel and plot_end. */
 void script_write_head(struct plot *plot);
-void script_begin_names(struct plot *plot);
+void script_begin_names(struct plot *plot, const struct panel *panel);
 void script_write_names(struct plot *plot);
 /* Records the name of a place along `x` or `y` in the last panel. plot_panel records those of `page.x`. */
 void script_name_place(struct plot *plot, char axis, size_t place, const char *name);

@@ -73,8 +73,16 @@ static void write_name(FILE *out, const char *name)
 	fputc('\n', out);
 }
 
-void script_begin_names(struct plot *plot)
+void script_begin_names(struct plot *plot, const struct panel *panel)
 {
+	const bool heads_column = plot->page.x == NULL || plot->page.own_axes;
+	const char *const labels[] = {heads_column ? panel->x_label : NULL, panel->y_label};
+	for (size_t i = 0; i < 2; i++) {
+		if (labels[i] != NULL && strpbrk(labels[i], ",:;") != NULL) { /* these signs also divide a block's comment */
+			fputs("# label: ", plot->names);
+			write_name(plot->names, labels[i]);
+		}
+	}
 	fprintf(plot->names, "# panel from block %zu\n", plot->n_blocks);
 	script_name_x(plot, plot->page.x);
 }

@@ -15,6 +15,9 @@ from .program import note, quietly, scratch_name, start
 if TYPE_CHECKING:
     import pandas
 
+# The signs that divide the comment of a block, and characters that stand for them within a label.
+HIDE, SHOW = str.maketrans(",:;", "\1\2\3"), str.maketrans("\1\2\3", ",:;")
+
 
 def place_names(script: str) -> dict[int, dict[str, dict[int, str]]]:
     """The names along `x` and `y` in the script's last comments, by the first block of their panel and by place."""
@@ -34,11 +37,13 @@ def unshortened(text: str, script: str) -> str:
     return text
 
 
-def block_frame(block: str) -> pandas.DataFrame:
+def block_frame(block: str, labels: Sequence[str]) -> pandas.DataFrame:
     """A block of gnuplot's data file. Its comment is "SERIES: GROUP: COLUMN, COLUMN", or "COLUMN, COLUMN; GROUP"."""
     import pandas
 
     comment, *lines = block.strip("\n").split("\n")
+    for label in labels:
+        comment = comment.replace(label, label.translate(HIDE))
     rows = [[float(cell) if re.fullmatch(r"[-+.]*\d[-+.\de]*|-?nan|-?inf", cell, re.IGNORECASE) else cell.strip('"')
              for cell in re.findall(r'"[^"]*"|\S+', line)] for line in lines if line.strip()]
     if len(lines) == 1 and re.fullmatch(r"0( NaN)+( 0| NaN)*", lines[0]) and "x, " in comment:
@@ -51,9 +56,9 @@ def block_frame(block: str) -> pandas.DataFrame:
                re.split(r", (?![^(]*\))", names.replace(quantity, "\0") if quantity else names)]
     if len(set(columns)) != len(columns) or len(columns) != frame.shape[1]:
         quantity, columns = quantity or names, ["x", "y", *(f"column{at}" for at in range(2, frame.shape[1]))]
-    frame.columns = columns[:frame.shape[1]]
-    frame.insert(0, "group", " ".join(group.split()))
-    frame.insert(0, "series", quantity.rstrip(": "))
+    frame.columns = [column.translate(SHOW) for column in columns[:frame.shape[1]]]
+    frame.insert(0, "group", " ".join(group.translate(SHOW).split()))
+    frame.insert(0, "series", quantity.rstrip(": ").translate(SHOW))
     return frame
 
 
@@ -106,10 +111,11 @@ class Figure:
         import pandas
 
         panels = place_names(self._script)
+        labels = re.findall(r"^# label: (.*)$", self._script, re.MULTILINE)
         frames, axes = [], dict[str, dict[int, str]]()
         for at, block in enumerate(self._numbers.split("\n\n\n")):
             axes = panels.get(at, axes)
-            if not block.strip() or len(frame := block_frame(block)) == 0:
+            if not block.strip() or len(frame := block_frame(block, labels)) == 0:
                 continue
             frame["group"] = unshortened(frame["group"].iloc[0], self._script)
             for column, (axis, names) in zip(frame.columns[2:], axes.items()):  # the places come first

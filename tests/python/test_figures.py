@@ -57,7 +57,7 @@ def notes_of(result, *kind, **keys):
 
 class Units(Case):
     def assert_scaled(self, result, kind, option, **keys):
-        """Each number is the same in both units, such as a count, or differs by 1,000. Both figures show their label."""
+        """Each number differs by a factor of 1,000, or else is the same in both units, as a count is."""
         slow, fast = (result.plot(kind, **{option: f"Time ({unit})"}, **keys) for unit in ("s", "ms"))
         a, b = values(slow), values(fast)
         is_scaled = numpy.isclose(1000 * a, b, rtol=1e-5, atol=0) & (a != 0)
@@ -79,6 +79,12 @@ class Units(Case):
                             "search": {"largest": "network.latency", "while": "latency_mean_s < 15 ms"}})
         self.assert_scaled(search, "limit", "ylabel")
         self.assert_scaled(search, "limit", "xlabel")
+        attacked = synod.run({**SMALL, "validators": 7, "workload": "dimweight", "attacks": [{"kind": "random"}]},
+                             sweep={"attacks.0.count": [0, 1, 2]})
+        self.assert_scaled(attacked, "severity", "ylabel", kpi=LATENCY)
+        own = synod.run({**SMALL, "panels": [{"kpi": LATENCY, "x": "network.latency"}]},
+                        sweep={"network.latency": ["1 ms", "2 ms"]})
+        self.assert_scaled(own, "panels", "ylabel")
 
     def test_a_unit_that_the_numbers_cannot_follow_is_refused(self):
         for kind, keys in [("series", {"xlabel": "Time (ms)"}), ("line", {"ylabel": "Latency (kB)"}),
@@ -148,7 +154,7 @@ class Names(Case):
         expected = means(weights(), "mae", "aggregator", "scorer")
         for keys in {}, {"width": "column"}, {"width": "6 cm", "height": "16 cm"}:
             for kind, column in ("cost", "mean"), ("accuracy", "mean"), ("box", "value"), ("violin", "value"):
-                data = weights().plot(kind, by="aggregator", **keys, **{} if kind == "accuracy" else {"kpi": "mae"}).data
+                data = weights().plot(kind, by="aggregator", kpi=None if kind == "accuracy" else "mae", **keys).data
                 data = data[data["series"].str.contains("error")].dropna(subset=[column])
                 own = data["group"].str.extract(r"(no|mad|z-score) scorer")[0].replace("no", "none")
                 is_turned = data["x_name"].isin(["none", "mad", "z-score"]).all()
@@ -165,6 +171,13 @@ class Names(Case):
         self.assertEqual(dict(zip(bars["group"], bars["mean"])), expected)
         points = result.plot("panels").data
         self.assertEqual(dict(zip(points["x_name"], points["messages"])), expected)
+
+    def test_labels_with_commas_and_colons(self):
+        names = {"messages": "Cost: all", "network.loss": "Loss, one way"}
+        data = stalled().plot("line", kpi="messages", names=names).data
+        drawn = data[data["series"] == "Cost: all"].set_index(["group", "Loss, one way (share)"])["Cost: all"]
+        expected = means(stalled(), "messages", "protocol", "network.loss")
+        numpy.testing.assert_allclose(drawn[expected.index], expected)
 
     def test_a_stalled_point(self):
         expected = 1000 * means(stalled(), LATENCY, "network.loss", "protocol")
