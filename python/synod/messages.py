@@ -42,7 +42,7 @@ def keyword(found: re.Match[str]) -> str:
 
 def reworded(text: str) -> str:
     """Names Python's keywords and calls in place of the options and commands of the command line."""
-    text = RECORD.sub("", text)
+    text = RECORD.sub("", text).replace("`synod run --reuse`", "`reuse=`")
     text = LIST.sub(lambda found: '`synod.call("' + '", "'.join([found[1], *found[2].split()]) + '")`', text)
     parts = VERBATIM.split(text)
     return "".join(part if at % 2 else OPTION.sub(keyword, part) for at, part in enumerate(parts))
