@@ -17,6 +17,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Union
 
 from .estimators import Parameter, check, failure_on, nearest_parameter, parameters_of, rows_of
+from .fits import is_from_libraries
 from .frames import (Table, Use, as_frame, duration, is_default, is_frame, name_of, note_mixed_sources, roles_of,
                      settings_text, table_of, text_of)
 from .graphs import GraphFile, ends_of, file_value, topology, topology_file, with_names
@@ -334,6 +335,8 @@ class Writer:
         self.commands.append(command)
         name = self.name_among_namesakes(model)
         keys = {"kind": "external", "name": name, "command": command, **keys, **self.plain(model.keys)}
+        if "reuse" in keys and not is_from_libraries(more.get("values")):  # the sweep passes in the user's own code
+            keys["reuse"] = False
         taken = more.get("values", {}).keys() - RESERVED_KEYS  # by the estimator's parameters
         keys = {f"synod_{key}" if key in taken else key: value for key, value in keys.items()}
         namesakes = self.names.setdefault(str(keys["name"]), [])

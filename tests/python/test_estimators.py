@@ -220,6 +220,13 @@ class Estimators(Case):
         self.assertIs(synod.predictor(Ridge(), reuse=False).keys["reuse"], False)
         self.assertEqual(synod.predictor(Own()).keys["patience"], "1000 s")
 
+    def test_a_swept_function_of_the_user_gets_a_process_for_each_run(self):
+        from sklearn.neighbors import KNeighborsRegressor
+        scenario = {**readings(HOUSES[["area", "price"]], target="price"), "validators": 1, "stop": {"items": 2}}
+        for weights, is_kept in ("distance", "true|on"), (lambda distances: 1 / (1 + distances), "false|off"):
+            result = synod.run(scenario, predictor=KNeighborsRegressor(2), sweep={"predictor.weights": [weights]})
+            self.assertRegex(str(result.scenario).partition("defaults:")[0], f'reuse"?: ({is_kept})')
+
     def test_a_fit_is_shared_only_if_nothing_differs(self):
         fits, x, y = Fits(), HOUSES[["area", "rooms"]], HOUSES["price"]
         first = fits.fitted(Ridge(), x, y, 1)
