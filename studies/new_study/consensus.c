@@ -205,7 +205,7 @@ static const char *propose_attacks(struct study *study)
 		draft_propose(draft, "attacks", "[targeted, equivocate]", NULL);
 		return "report the next class";
 	}
-	if (outline->n_sources == 0) {
+	if (outline->n_sources == 0 && outline->has_numbers) {
 		draft_propose(draft, "attacks", "[{kind: gradient, epsilon: 2}, equivocate]", NULL);
 		if (study_accepted(study, TELL_NOTHING)) {
 			fputs("An attacker shifts each feature by 2 standard deviations, to raise its prediction (`epsilon`).\n",

@@ -35,6 +35,9 @@ struct readings_outline readings_outline(const void *settings)
 		}
 		outline.n_truths += !isnan(data->rows[i].truth);
 	}
+	for (uint32_t j = 0; data->facts.feature_scales != NULL && j < outline.n_features; j++) {
+		outline.has_numbers |= data->facts.feature_scales[j] > 0;
+	}
 	outline.has_truth = outline.n_truths > 0;
 	return outline;
 }

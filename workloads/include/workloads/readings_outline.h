@@ -15,6 +15,7 @@ struct readings_outline {
 	const char *const *sources; /* their names */
 	uint32_t n_sources;         /* 0: the table has features */
 	uint32_t n_features, n_classes;
+	bool has_numbers;           /* a feature is a number that varies, so that an attack can shift it */
 	bool has_votes;             /* reports are classes, and not their probabilities */
 	const char *const *classes; /* their names */
 	double low, high;           /* of the values */
