@@ -4,8 +4,8 @@
 set -eu
 cd "$(dirname "$0")/.."
 commit=$(git describe --always --exclude='*' --dirty --abbrev=12)
-set -- '*.c' '*.h' '*.in' '*meson.build' 'scenarios/lua/*.lua' ':!tests'
-edits=$(git diff --no-ext-diff --no-color HEAD -- "$@" && git ls-files --others --exclude-standard -- "$@" | git hash-object --stdin-paths)
+edits=$(git diff --binary --no-ext-diff --no-color HEAD -- . ':!docs' ':!tests' ':!tools' ':!python' ':!*.md' ':!*.yaml' &&
+	git ls-files --others --exclude-standard -- '*.c' '*.h' ':!tests' | git hash-object --stdin-paths)
 case $commit in
 *-dirty) printf '%s-%s\n' "$commit" "$(printf '%s\n' "$edits" | cksum | cut -d ' ' -f 1)" ;;
 *) printf '%s\n' "$commit" ;;
