@@ -8,7 +8,7 @@
 
 #define PATH_BYTES 200
 
-/* A stated value is tried once with each kind of plugin that has replaced its map. */
+/* A stated value that needs no further trial: it has its note, or a kind of plugin cannot have it. */
 struct trial {
 	const struct tree *value;
 	char *kind; /* NULL: the value has its note */
@@ -73,8 +73,13 @@ static void try_key(
 	}
 	char path[2 * PATH_BYTES];
 	snprintf(path, sizeof(path), "%.190s.%.190s", upper, name);
-	const bool is_lost = !is_repeated(finder->file, upper, name, value) &&
-		variant_try(finder->file, finder->reader, finder->point, path, value) == VARIANT_DIFFERS;
+	const enum variant_outcome outcome = is_repeated(finder->file, upper, name, value)
+		? VARIANT_WRONG
+		: variant_try(finder->file, finder->reader, finder->point, path, value);
+	if (outcome == VARIANT_UNFIT || outcome == VARIANT_EQUALS) {
+		return; /* it may change a later point */
+	}
+	const bool is_lost = outcome == VARIANT_DIFFERS;
 	finder->trials = memory_grow(finder->trials, sizeof(*finder->trials), finder->n_trials + 1, &finder->capacity);
 	finder->trials[finder->n_trials++] = (struct trial){value, is_lost ? NULL : memory_copy_text(kind)};
 	if (is_lost) {

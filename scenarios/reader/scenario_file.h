@@ -33,7 +33,12 @@ struct scenario_file {
  * NULL after an error. */
 const struct tree *sweep_design(struct scenario_file *file, struct diagnostics *diagnostics);
 
-enum variant_outcome { VARIANT_REFUSED, VARIANT_EQUALS, VARIANT_DIFFERS };
+enum variant_outcome {
+	VARIANT_WRONG, /* the key or the value is invalid */
+	VARIANT_UNFIT, /* it does not fit the point's other settings */
+	VARIANT_EQUALS,
+	VARIANT_DIFFERS,
+};
 /* variant.c: reads a point again with a value at a dotted path, and compares the settings. `reader` has read the file's points,
  * and so knows their files. */
 enum variant_outcome variant_try(

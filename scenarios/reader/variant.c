@@ -115,17 +115,21 @@ enum variant_outcome variant_try(
 	const struct scenario_file *file, struct reader *reader, size_t point, const char *path, const struct tree *value)
 {
 	struct diagnostics *own = reader->diagnostics, *silent = diagnostics_create();
+	struct arena *scratch = reader->scratch, own_scratch = {0};
 	reader->diagnostics = silent;
+	reader->scratch = &own_scratch;
 	reader->inputs = NULL; /* no run reads the files of a trial */
 	reader->n_swept = 0;
 	const struct tree *tree = sweep_point(&file->sweep, reader->scratch, file->root, file->origins[point], silent);
 	tree = tree_with(reader->scratch, tree, path, (struct tree *)(uintptr_t)value, value->place, silent);
 	struct scenario other = {0};
-	const bool is_good = tree != NULL && check_point(reader, tree, &other) == POINT_GOOD;
+	const enum point_state state = tree == NULL ? POINT_WRONG : check_point(reader, tree, &other);
 	reader->diagnostics = own;
+	reader->scratch = scratch;
+	arena_finish(&own_scratch);
 	diagnostics_destroy(silent);
-	if (!is_good) {
-		return VARIANT_REFUSED;
+	if (state != POINT_GOOD) {
+		return state == POINT_WRONG ? VARIANT_WRONG : VARIANT_UNFIT;
 	}
 	return have_equal_settings(&file->points[point], &other) ? VARIANT_EQUALS : VARIANT_DIFFERS;
 }

@@ -13,6 +13,8 @@ TEST(each_way_of_replacing_a_map_gets_its_note)
 			"protocol.write_delay " LOST " for raft, since `protocol` is replaced as a whole"},
 		{"protocol: {kind: pbft, quorum: 2}\n", "explore s.yaml -q --runs 1 --set protocol=pbft",
 			"protocol.quorum " LOST},
+		{"protocol: {kind: pbft, quorum: 3}\nsweep: {validators: [4, 7], protocol: [pbft]}\n", "check s.yaml -q",
+			"protocol.quorum " LOST},
 		{"protocol: raft\nnetwork: {latency: 50 ms}\n", "check s.yaml -q --set 'network={loss: 0.01}'",
 			"network.latency " LOST ", since `network`"},
 		{"sweep: {protocol: [none, {kind: pbft, batch: 2}]}\n", "check s.yaml -q --set protocol=pbft",
