@@ -1,6 +1,7 @@
 #include "earlier_runs.h"
 #include "module_notes.h"
 
+#include "results/same_runs.h"
 #include "results/verdict.h"
 #include "scenarios/as_data.h"
 
@@ -47,7 +48,7 @@ bool is_complete(const struct earlier_request *request)
 	return !starts_programs(request->sweep.file) || !has_failed_runs(output);
 }
 
-/* Opens the existing result if the sweep contains all its runs. Otherwise `refusal` may get a more exact cause. */
+/* Opens the existing result if the sweep contains all its runs. NULL: see `refusal`. */
 static struct extension *open_extended(const struct earlier_request *request, struct results_error *refusal)
 {
 	struct results_error error = {0};
@@ -60,11 +61,10 @@ static struct extension *open_extended(const struct earlier_request *request, st
 	if (fit->n_fitting == fit->n_runs) {
 		return extension;
 	}
-	if (fit->is_by_columns || refusal->text[0] == '\0') {
-		refusal->other = true;
-		snprintf(refusal->text, sizeof(refusal->text),
-			"cannot extend %.150s: %s; name another file, or replace it with --force", request->output, fit->cause);
-	}
+	refusal->other = true;
+	snprintf(refusal->text, sizeof(refusal->text),
+		"cannot write %.120s: %s; name another file%s, or replace it with --force", request->output, fit->cause,
+		fit->is_by_columns ? "" : REUSE_ADVICE);
 	extension_close(extension);
 	return NULL;
 }

@@ -61,8 +61,7 @@ static bool fits(const struct merge *merge, const char *path, const struct resul
 		what = diff_other_scenario(header, first, scenario);
 	}
 	int n;
-	/* A script that only one shard lists replaces a shipped library. A program may create the other files itself. */
-	const char *changed = inputs_differ(first->inputs, header->inputs, ".lua", &n);
+	const char *changed = inputs_differ(first->inputs, header->inputs, false, &n);
 	if (what != NULL) {
 		complain("%s is from %s than %s: nothing was merged", path, what, merge->paths[0]);
 	} else if (changed != NULL) {
@@ -155,19 +154,20 @@ static void check_setting(void *context, const char *key, const char *value)
 	check->is_equal &= stored[0] == '\0' || same(stored, value);
 }
 
-static bool has_stored_settings(const struct scenario_file *file, const struct point_settings *stored)
+/* Has the scenario the points that the shards store? */
+static bool has_stored_points(const struct scenario_file *file, const struct point_settings *stored)
 {
 	const char *n_points = settings_get(stored, 0, "summary.points");
 	struct setting_check check = {
 		stored, 0, n_points[0] == '\0' || strtoull(n_points, NULL, 10) == scenario_n_points(file)};
-	for (char identity[33]; check.is_equal && check.point < scenario_n_points(file); check.point++) {
-		scenario_visit_point(file, check.point, &(struct setting_visitor){check_setting, &check}, identity);
+	for (; check.is_equal && check.point < scenario_n_points(file); check.point++) {
+		scenario_visit_labels(file, check.point, &(struct setting_visitor){check_setting, &check});
 	}
 	return check.is_equal;
 }
 
-/* The rows need no scenario, but the notes on the whole sweep do. It counts only if it has the settings that the shards store.
- * These include their table of points, unless its lists are too long for a scenario. */
+/* The rows need no scenario, but the notes on the whole sweep do. Its table of points comes from the shards, unless they are
+ * older, or its lists are too long for a scenario. */
 static bool read_sweep(struct merge *merge)
 {
 	const struct point_settings *stored = results_settings(merge->first);
@@ -188,13 +188,16 @@ static bool read_sweep(struct merge *merge)
 	int n;
 	const char *changed = merge->file == NULL ? NULL
 											  : inputs_changed(merge->header.inputs, scenario_inputs(merge->file), &n);
-	if (changed != NULL && !has_stored_settings(merge->file, stored)) {
-		complain(
-			"%.*s has changed since the runs of %s, and gives their scenario other settings: restore it, or run the "
-			"scenario with --reuse for each shard",
-			n, changed, merge->paths[0]);
+	if (changed != NULL && !has_stored_points(merge->file, stored)) {
+		complain("%.*s has changed since the runs of %s, and gives their sweep other points: restore it", n, changed,
+			merge->paths[0]);
 		scenario_close(merge->file);
 		merge->file = NULL;
+	} else if (changed != NULL) {
+		fprintf(stderr,
+			"synod: note: %.*s has changed since the runs of %s. The runs stay as they are, but the notes on the whole "
+			"sweep may quote settings from the present file\n",
+			n, changed, merge->paths[0]);
 	}
 	return merge->file != NULL;
 }

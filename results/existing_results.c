@@ -106,8 +106,9 @@ static const char *only_in_first(const char *first, const char *second, const ch
 	return NULL;
 }
 
-const char *inputs_differ(const char *old, const char *new, const char *ending, int *n)
+const char *inputs_differ(const char *old, const char *new, bool any_file, int *n)
 {
+	const char *ending = any_file ? "" : ".lua";
 	const char *name = inputs_changed(old, new, n);
 	name = name != NULL ? name : only_in_first(old, new, ending, n);
 	return name != NULL ? name : only_in_first(new, old, ending, n);
@@ -168,7 +169,7 @@ static enum results_found classify(
 		return FOUND_OTHER_VERSION;
 	}
 	int n;
-	const char *changed = has_same_text ? inputs_differ(found->inputs, header->inputs, "", &n)
+	const char *changed = has_same_text ? inputs_differ(found->inputs, header->inputs, false, &n)
 										: inputs_changed(found->inputs, header->inputs, &n);
 	if (changed != NULL) {
 		snprintf(cause, CAUSE_BYTES, "%.*s has changed since this result was made", n, changed);
@@ -197,7 +198,7 @@ static enum results_found compare(const char *path, const struct results_header 
 	if (what != FOUND_FINISHED && what != FOUND_PART) {
 		error->other = true;
 		results_fail(error, "cannot write %s: %s; name another file%s, or replace it with --force", path, cause,
-			what == FOUND_OTHER_VERSION ? "" : " (`synod run --reuse` takes the fitting runs of this one)");
+			what == FOUND_OTHER_VERSION ? "" : REUSE_ADVICE);
 	}
 	return what;
 }

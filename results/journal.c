@@ -353,7 +353,7 @@ static char *read_inputs(int fd, const struct journal_head *found, uint64_t *end
 static bool inputs_match(const struct journal *journal, const char *inputs, struct results_error *error)
 {
 	int n;
-	const char *changed = inputs_differ(inputs, journal->header.inputs, "", &n);
+	const char *changed = inputs_differ(inputs, journal->header.inputs, false, &n);
 	error->other = changed != NULL;
 	return !changed ||
 		results_fail(error,

@@ -29,7 +29,7 @@ INTERRUPTED: dict[tuple[str, ...], str] = {}
 def run(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output: str | os.PathLike[str] | None = None,
         jobs: int | None = None, force: bool = False, modules: Sequence[str | os.PathLike[str]] = (),
         allow_external: bool = False, progress: bool | None = None,
-        reuse: str | os.PathLike[str] | Sequence[str | os.PathLike[str]] = (), **keys: Any) -> Result:
+        reuse: str | os.PathLike[str] | Sequence[str | os.PathLike[str]] | None = None, **keys: Any) -> Result:
     """Runs all points and replications of a scenario: a dict, a path, a shipped name or an earlier result.
 
     `keys`, such as `sweep` or `replications`, replace keys of the scenario. So does `set`, which may have dotted
@@ -40,7 +40,7 @@ def run(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output: str
     `reuse` is an earlier result, or a list of them, whose fitting runs are not simulated again. The other keywords are
     options of `synod run`.
     """
-    earlier = [os.fspath(one) for one in ([reuse] if isinstance(reuse, (str, os.PathLike)) else reuse)]
+    earlier = [os.fspath(one) for one in ([reuse] if isinstance(reuse, (str, os.PathLike)) else reuse or ())]
     folder = None if output is None else os.path.splitext(output)[0] + "-inputs"
     words, text = arguments(scenario, {**(set or {}), **keys}, folder)
     words += [f"--allow-command={command}" for command in getattr(scenario, "commands", ())]

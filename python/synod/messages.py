@@ -51,6 +51,7 @@ def reworded(text: str) -> str:
 def sentences(said: str, scratch: str) -> tuple[list[str], list[str]]:
     """The errors and the notes on the program's standard error. `scratch` is the folder of temporary files."""
     said = re.sub(re.escape(scratch) + r"/table-\w+\.csv", "DataFrame", PLACE.sub(r"\1", said))
+    said = re.sub(r"(?<=no run of )" + re.escape(scratch) + r"/\S+\.h5", "an earlier result", said)
     errors, notes = list[str](), list[str]()
     for text in filter(None, map(str.strip, re.split(r"\n+(?=\S)", said))):
         if text.startswith("results: ") or (scratch in text and re.search(r"\.h5\b", text) and "error: " not in text):

@@ -169,26 +169,33 @@ static bool has_text(const struct diff_texts *texts, const char *text)
 	return i < texts->n;
 }
 
-/* Prefers a setting whose values were replaced to one whose sweep has only grown or shrunk. */
+/* Prefers a stated setting whose values were replaced to one whose sweep has only grown or shrunk. NULL: no setting differs on
+ * which a run depends. */
 static const struct diff_setting *main_change(const struct diff *diff)
 {
+	static const char *const of_study[] = {"replications", "compress", "skip_unfit", NULL};
+	const struct diff_setting *first = NULL;
 	for (const struct diff_setting *setting = diff->settings; setting < diff->settings + diff->n_settings; setting++) {
+		if (key_is_in_any(setting->key, of_study)) {
+			continue;
+		}
 		const struct diff_texts *a = &setting->values[0], *b = &setting->values[1];
 		const bool shares_value = a->n > 0 && b->n > 0 && (has_text(a, b->all[0]) || has_text(b, a->all[0]));
-		if (!shares_value && setting->is_stated && !key_is_in(setting->key, "replications")) {
+		if (!shares_value && setting->is_stated) {
 			return setting;
 		}
+		first = first == NULL ? setting : first;
 	}
-	return diff->settings;
+	return first;
 }
 
 /* Without runs no point has a partner, so the comparison takes each key's values at all points. */
-const char *diff_other_scenario(
-	const struct results_header *a, const struct results_header *b, char out[OTHER_SCENARIO_BYTES])
+static bool name_change(
+	const struct results_header *a, const struct results_header *b, bool only_of_runs, char out[OTHER_SCENARIO_BYTES])
 {
 	snprintf(out, OTHER_SCENARIO_BYTES, "another scenario or other settings");
 	if (a->settings == NULL || b->settings == NULL) {
-		return out;
+		return false;
 	}
 	struct point_settings *stored[2] = {settings_read(a->settings), settings_read(b->settings)};
 	struct diff diff = {.sides = {{.header = a, .stored = stored[0]}, {.header = b, .stored = stored[1]}}};
@@ -203,12 +210,27 @@ const char *diff_other_scenario(
 	}
 	diff_list_keys(&diff);
 	diff_find_settings(&diff);
-	if (diff.n_settings > 0) {
-		snprintf(out, OTHER_SCENARIO_BYTES, "a scenario with another value of `%.80s`",
-			key_spelled(main_change(&diff)->key).text);
+	const struct diff_setting *change = main_change(&diff);
+	if (change == NULL && !only_of_runs && diff.n_settings > 0) {
+		change = diff.settings;
+	}
+	if (change != NULL) {
+		snprintf(out, OTHER_SCENARIO_BYTES, "a scenario with another value of `%.80s`", key_spelled(change->key).text);
 	}
 	diff_finish(&diff);
 	settings_destroy(stored[0]);
 	settings_destroy(stored[1]);
+	return change != NULL;
+}
+
+const char *diff_other_scenario(
+	const struct results_header *a, const struct results_header *b, char out[OTHER_SCENARIO_BYTES])
+{
+	name_change(a, b, false, out);
 	return out;
+}
+
+bool diff_other_runs(const struct results_header *a, const struct results_header *b, char out[OTHER_SCENARIO_BYTES])
+{
+	return name_change(a, b, true, out);
 }

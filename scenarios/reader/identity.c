@@ -25,16 +25,28 @@ static bool is_named_by_content(const char *name)
 		strspn(name + n - KEPT_HASH_DIGITS, "0123456789abcdef") == KEPT_HASH_DIGITS;
 }
 
-/* The Python package keeps tables and code in a folder beside each result, under names that follow from their content. That
+/* Does the path end with a folder of the Python package, NAME-inputs or its temporary synod-XXXX? */
+static bool is_folder_of_package(const char *path, const char *end)
+{
+	const char *name = end;
+	while (name > path && name[-1] != '/') {
+		name--;
+	}
+	const size_t n_ending = strlen("-inputs");
+	return strncmp(name, "synod-", strlen("synod-")) == 0 ||
+		((size_t)(end - name) > n_ending && strncmp(end - n_ending, "-inputs", n_ending) == 0);
+}
+
+/* The Python package keeps tables and code in a folder for each result, under names that follow from their content. That
  * folder is left out, so that another result can reuse the runs. */
 static void add_text(struct transcript *transcript, const char *text)
 {
 	for (const char *slash = strchr(text, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
-		if (is_named_by_content(slash + 1)) {
-			const char *folder = slash;
-			while (folder > text && strchr(" '\"=", folder[-1]) == NULL) {
-				folder--;
-			}
+		const char *folder = slash;
+		while (folder > text && strchr(" '\"=", folder[-1]) == NULL) {
+			folder--;
+		}
+		if (is_named_by_content(slash + 1) && is_folder_of_package(folder, slash)) {
 			add_bytes(transcript, text, (size_t)(folder - text));
 			text = slash + 1;
 		}

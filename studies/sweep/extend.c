@@ -139,7 +139,7 @@ static uint64_t place_run(struct extension *it, size_t row, uint64_t point, cons
 	const struct run_request request = {
 		.file = it->sweep.file, .point = point, .replication = number_in(it, row, "replication")};
 	if (request.replication >= (uint64_t)scenario_point(request.file, point)->replications) {
-		return misfit(it, false, "it has other replications");
+		return misfit(it, false, "it has runs beyond `replications`");
 	}
 	if (!shard_has(it->sweep.shard, request.file, run_index(&request))) {
 		return misfit(it, false, "its runs belong to other shards");

@@ -74,18 +74,24 @@ void explain_other_point(
 		return;
 	}
 	const char *identity = settings_get(results_settings(old), point, IDENTITY_KEY);
-	int n;
-	const char *changed = strcmp(then.scenario, now.scenario) == 0 ? inputs_differ(then.inputs, now.inputs, "", &n)
-																   : inputs_changed(then.inputs, now.inputs, &n);
 	if (identity[0] == '\0') {
 		snprintf(cause, MISFIT_BYTES, "its runs have read a pipe, whose content is unknown");
-	} else if (strstr(now.settings, identity) != NULL) {
+		return;
+	}
+	if (strstr(now.settings, identity) != NULL) {
 		snprintf(cause, MISFIT_BYTES, "two points of one sweep cannot be told apart");
-	} else if (changed != NULL) {
+		return;
+	}
+	int n;
+	const char *changed = inputs_changed(then.inputs, now.inputs, &n);
+	char scenario[OTHER_SCENARIO_BYTES];
+	then.inputs = now.inputs = NULL; /* so that a renamed file counts as another value */
+	if (!diff_other_runs(&then, &now, scenario) && changed == NULL) {
+		changed = inputs_differ(results_header(old)->inputs, sweep->header->inputs, true, &n);
+	}
+	if (changed != NULL) {
 		snprintf(cause, MISFIT_BYTES, "%.*s has changed since it was made", n, changed);
 	} else {
-		char scenario[OTHER_SCENARIO_BYTES];
-		then.inputs = now.inputs = NULL; /* so that a renamed file counts as another value */
-		snprintf(cause, MISFIT_BYTES, "it is a result of %s", diff_other_scenario(&then, &now, scenario));
+		snprintf(cause, MISFIT_BYTES, "it is a result of %s", scenario);
 	}
 }

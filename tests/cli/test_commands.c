@@ -331,7 +331,7 @@ TEST(gives_no_work_up_silently)
 	expect("$SYNOD run small.yaml -q -o w.h5 && cp w.h5 w.copy", 0, "results: w.h5");
 	expect("$SYNOD run small.yaml -q -o w.h5", 0, "already complete");
 	expect("$SYNOD run small.yaml -q -o w.h5 --set seed=2", 2,
-		"w.h5: it is the finished result of a scenario with another value of `seed`; name another file "
+		"w.h5: it is a result of a scenario with another value of `seed`; name another file "
 		"(`synod run --reuse` takes the fitting runs of this one), or replace it with --force");
 	expect("cmp w.h5 w.copy", 0, NULL);
 	expect("$SYNOD run small.yaml -q -o w.h5 --set seed=2 --force", 0, "results: w.h5");
@@ -375,7 +375,7 @@ TEST(extends_a_finished_sweep)
 	expect("(ulimit -f 300; $SYNOD run some.yaml -q -o f.h5 " MORE ")", 3, "`ulimit -f`");
 	expect("$SYNOD run some.yaml -q -o f.h5 " MORE " && cmp f.h5 g.h5", 0, "synod: continuing f.h5");
 	/* What holds not all of it is another. */
-	expect("$SYNOD run some.yaml -q -o e.h5", 2, "the finished result of a scenario with another");
+	expect("$SYNOD run some.yaml -q -o e.h5", 2, "it is a result of a scenario with another");
 	expect("$SYNOD run some.yaml -q -o e.h5 --set replications=4 --set 'sweep={protocol: [none, pbft]}'", 2,
 		"a scenario with another");
 	expect("$SYNOD run some.yaml -q -o e.h5 " MORE " --set stop.items=31", 2, "another value of `stop.items`");
@@ -731,7 +731,7 @@ static void goes_on_after(int signal)
 		0, "synod: continuing long.h5");
 	assert_false(exists("long.h5.journal"));
 	expect("cmp long.h5 whole.h5", 0, NULL);
-	expect("$SYNOD run small.yaml -q -o long.h5 --resume", 2, "the finished result of a scenario with another");
+	expect("$SYNOD run small.yaml -q -o long.h5 --resume", 2, "cannot write long.h5: it ");
 	expect("$SYNOD run long.yaml -q -o long.h5 --resume", 0, "already complete");
 	expect("cmp long.h5 whole.h5", 0, NULL);
 	assert_false(exists("long.h5.journal"));

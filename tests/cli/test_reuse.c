@@ -63,6 +63,20 @@ TEST(a_damaged_file_is_refused_before_any_run)
 	assert_false(exists("all.h5.journal"));
 }
 
+TEST(the_order_of_recorded_tables_is_no_change_but_that_of_scripts_is)
+{
+	write_file("order.yaml",
+		PARCELS "record: [series, leaders]\nattacks: [{kind: lua, file: a/r-202701011200.lua, nodes: [0]},\n"
+				"  {kind: lua, file: b/r-202701011200.lua, nodes: [1, 2]}]\n");
+	expect(
+		"mkdir a b && $SYNOD new a/r-202701011200.lua --kind lie && (cat a/r-*.lua; echo '-- other') >b/r-202701011200.lua && " RUN
+		"order.yaml -o order.h5 && " RUN "order.yaml --set 'record=[leaders, series]' -o order.h5",
+		0, "1 of 1 runs are reused");
+	expect("sed -i 's|a/r|c/r|; s|b/r|a/r|; s|c/r|b/r|' order.yaml && " RUN
+		   "order.yaml --set replications=2 -o order.h5",
+		2, "another value of `attacks.0.file`");
+}
+
 TEST(shards_get_more_replications)
 {
 	write_scripts();
@@ -98,6 +112,7 @@ TEST(an_own_copy_of_a_library_is_a_change)
 		   "own.yaml --shard 1/2 -o own1.h5",
 		0, NULL);
 	expect(RUN "own.yaml -o own.h5", 2, "blocks.lua has changed");
+	expect(RUN "own.yaml --set replications=2 -o own.h5", 2, "blocks.lua has changed");
 	expect(
 		"$SYNOD merge own0.h5 own1.h5 -o owns.h5; status=$?; rm blocks.lua; exit $status", 2, "blocks.lua has changed");
 }
@@ -112,13 +127,14 @@ TEST(a_merge_needs_no_table_of_points)
 	expect("rm points.csv z.h5 && $SYNOD merge z0.h5 z1.h5 -o z.h5 && cmp z.h5 whole.h5", 0, NULL);
 }
 
-TEST(a_merge_derives_no_notes_from_other_settings)
+TEST(a_merge_keeps_its_rows_after_an_edit_of_the_data)
 {
 	write_file("rows.yaml", "protocol: pbft\nworkload: {kind: readings, data: rows.csv}\nreplications: 2\n");
 	write_file("rows.csv", "a,b,c,d\n1.5,2.5,3.5,1.25\n2.5,1.5,2.25,1.75\n");
-	expect("for i in 0 1; do " RUN "rows.yaml --shard $i/2 -o r$i.h5; done", 0, NULL);
+	expect(RUN "rows.yaml -o rows.h5 && for i in 0 1; do " RUN "rows.yaml --shard $i/2 -o r$i.h5; done", 0, NULL);
 	write_file("rows.csv", "a,b,c,d,e\n1.5,2.5,3.5,1.25,2.5\n");
-	expect("$SYNOD merge r0.h5 r1.h5 -o r.h5", 2, "rows.csv has changed since the runs of r0.h5");
+	expect("$SYNOD merge r0.h5 r1.h5 -o r.h5 && $SYNOD diff r.h5 rows.h5", 0,
+		"rows.csv has changed since the runs of r0.h5");
 }
 
 /* The program counts its starts, does what `action` says, and gives each item the value 1. */

@@ -190,6 +190,8 @@ class Package(Case):
         second = synod.run(scenario, replications=2, reuse=first)
         both = synod.run(scenario, replications=2, reuse=("first.h5", second), output="both.h5")
         self.assertEqual((len(both.runs), Path(log).stat().st_size), (2, 2 * n_calls))
+        with self.assertWarnsRegex(synod.Note, "no run of an earlier result is reused, since .* `seed`"):
+            synod.run(scenario, seed=2, reuse=second)
 
     def test_a_keyword_that_replaces_a_dict_names_its_lost_keys(self):
         with self.assertWarnsRegex(synod.Note, "network.latency falls back to its default"):

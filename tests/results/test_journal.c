@@ -256,11 +256,12 @@ TEST_WITH(runs_with_other_inputs_are_refused, folder_setup, folder_teardown)
 		const char *then, *now, *changed; /* NULL: the work continues */
 	} rows[] = {
 		{NULL, NULL, NULL},
-		{NULL, NEW "  a.csv\n", "a.csv has changed"}, /* one scenario reads a further file */
+		{NULL, NEW "  a.csv\n", NULL}, /* an older file has no digests */
 		{OLD "  a.csv\n", OLD "  a.csv\n", NULL},
 		{OLD "  a.csv\n", NEW "  a.csv\n", "a.csv has changed"},
 		{OLD "  a.csv\n" OLD "  my b.csv\n", OLD "  a.csv\n" NEW "  my b.csv\n", "my b.csv has changed"},
-		{OLD "  a.csv\n" NEW "  b.csv\n", OLD "  a.csv\n", "b.csv has changed"},
+		{OLD "  a.csv\n", OLD "  a.csv\n" NEW "  b.csv\n", NULL}, /* a program has created a file */
+		{OLD "  a.lua\n" NEW "  b.lua\n", OLD "  a.lua\n", "b.lua has changed"},
 		{OLD "  a.csv\n", NEW "  a.csv\n" OLD "  a.csv\n", NULL}, /* from two folders */
 		{"unknown  /dev/fd/63\n", "unknown  /dev/fd/63\n", "/dev/fd/63 has changed"},
 	};

@@ -144,5 +144,7 @@ void diff_print_point(const struct diff_side *side, const struct diff_point *poi
 /* Names the first changed setting of two sweeps, which need no runs: "a scenario with another value of `stop.items`". */
 const char *diff_other_scenario(
 	const struct results_header *a, const struct results_header *b, char out[OTHER_SCENARIO_BYTES]);
+/* The same for a setting on which runs depend. False: the words name none. */
+bool diff_other_runs(const struct results_header *a, const struct results_header *b, char out[OTHER_SCENARIO_BYTES]);
 
 #endif

@@ -10,9 +10,11 @@ struct results_header;
  * program has written them (results_other_program). Files from before 1.2 lack it. */
 #define IDENTITY_KEY "summary.identity"
 
-/* Like inputs_changed, for the inputs of one scenario. A file that only one list has is then a change too, if its name has
- * this ending, which may be empty. */
-const char *inputs_differ(const char *old, const char *new, const char *ending, int *n);
+#define REUSE_ADVICE " (`synod run --reuse` takes the fitting runs of this one)" /* after "name another file" */
+
+/* Like inputs_changed, for the inputs of one scenario. A script that only one list has is then a change too, since it
+ * replaces a shipped library. Other such files count only with `any_file`, since a program may create them itself. */
+const char *inputs_differ(const char *old, const char *new, bool any_file, int *n);
 
 /* Has the result a note that a program changed during its sweep? Its identities then do not hold. */
 bool results_mix_programs(const struct results_header *header);
