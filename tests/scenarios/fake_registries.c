@@ -362,9 +362,14 @@ static const struct param mad_params[] = {
 		.fallback = "0.3"},
 	PARAM_END,
 };
+static void score_nothing(const void *settings, const struct scoring *given, double *scores, double *scratch)
+{
+}
+
 static const struct scorer score_none = {
-	.plugin = {"none", "", NULL, sizeof(struct scorer_common)}, .accepts_all = true};
-static const struct scorer mad = {.plugin = {"mad", "", mad_params, sizeof(struct scorer_common)}};
+	.plugin = {"none", "", NULL, sizeof(struct scorer_common)}, .score = score_nothing, .accepts_all = true};
+static const struct scorer mad = {
+	.plugin = {"mad", "", mad_params, sizeof(struct scorer_common)}, .score = score_nothing};
 FAKES(scorer, &score_none.plugin, &mad.plugin);
 
 static const struct monitor cusum = {.plugin = {"cusum", "", NULL, sizeof(struct monitor_common)}};
