@@ -68,6 +68,16 @@ static void print_as_comment(const char *lines)
 	}
 }
 
+/* No other key states the rules of an earlier release. */
+static void print_rules(const struct scenario *point)
+{
+	if (point->rules_of_0_9) {
+		puts("defaults: 0.9");
+	} else if (point->rules_of_1_1) {
+		puts(point->rules_of_1_0 ? "defaults: 1.0" : "defaults: 1.1");
+	}
+}
+
 static void print_text(const struct scenario_file *file, const char *given, uint64_t n_searched)
 {
 	size_t n = scenario_n_points(file);
@@ -82,6 +92,7 @@ static void print_text(const struct scenario_file *file, const char *given, uint
 	}
 	printf("%s\n", n > 1 ? "; the first point:" : "");
 	scenario_print(file, 0, stdout);
+	print_rules(scenario_point(file, 0));
 	print_as_comment(scenario_table_accounts(file));
 }
 
