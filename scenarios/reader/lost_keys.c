@@ -84,10 +84,9 @@ static void try_key(
 	finder->trials[finder->n_trials++] = (struct trial){value, is_lost ? NULL : memory_copy_text(kind)};
 	if (is_lost) {
 		diagnostics_warning(finder->diagnostics, value->place,
-			"%s falls back to its default%s%s, since `%s` is replaced as a whole: repeat the key in the new value, or "
+			"%s falls back to its default, since `%s` is replaced as a whole: repeat the key in the new value, or "
 			"change only keys below it%s",
-			path, *kind != '\0' ? " for " : "", excerpt(kind).text, upper,
-			*kind != '\0' ? PHRASE(", such as `%s.kind`", upper) : "");
+			path, upper, *kind != '\0' ? PHRASE(", such as `%s.kind`", upper) : "");
 		diagnostics_code(finder->diagnostics, "lost_key", path);
 	}
 }

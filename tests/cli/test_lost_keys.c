@@ -10,7 +10,7 @@ TEST(each_way_of_replacing_a_map_gets_its_note)
 		const char *text, *command, *note;
 	} rows[] = {
 		{"protocol: {kind: raft, write_delay: 5 ms}\nsweep: {protocol: [none, raft]}\n", "check s.yaml -q",
-			"protocol.write_delay " LOST " for raft, since `protocol` is replaced as a whole"},
+			"protocol.write_delay " LOST ", since `protocol` is replaced as a whole"},
 		{"protocol: {kind: pbft, quorum: 2}\n", "explore s.yaml -q --runs 1 --set protocol=pbft",
 			"protocol.quorum " LOST},
 		{"protocol: {kind: pbft, quorum: 3}\nsweep: {validators: [4, 7], protocol: [pbft]}\n", "check s.yaml -q",
