@@ -110,7 +110,7 @@ TEST(a_heat_map_takes_a_stall_for_the_worst_case)
 		"where='--kind heat --kpi latency_mean_s --x protocol --by network.latency.value'; " RUN DRAW
 		"grep '^[0-9]' f.dat | cut -d ' ' -f 3 | paste -s -d ,",
 		0, "NaN,NaN,NaN,NaN\n");
-	expect("grep -c '>failed†<' f.svg", 0, "4\n");
+	expect("grep -c '>n/a†<' f.svg", 0, "4\n");
 }
 
 /* More decisions are better, and more messages are worse. PBFT needs 2 n (n - 1) of them for a request. */
