@@ -262,6 +262,25 @@ static bool has_room(const char *name, const char *scenario_path, bool force)
 	return true;
 }
 
+/* The printed command compiles each C file of the folder, so a file that --force leaves would become part of the copy. */
+static bool leaves_no_source(const struct copy *copy)
+{
+	DIR *files = opendir(copy->name);
+	if (files == NULL) {
+		return true;
+	}
+	bool good = true;
+	for (const struct dirent *file; good && (file = readdir(files)) != NULL;) {
+		good = file->d_name[0] == '.' || !has_ending(file->d_name, ".c") || has_file(copy, file->d_name);
+		if (!good) {
+			complain("%s/%s is no file of `%s`, but would be compiled with the copy: move it, or choose another name",
+				copy->name, excerpt(file->d_name).text, copy->original->name);
+		}
+	}
+	closedir(files);
+	return good;
+}
+
 int new_copy(const char *kind, const char *like, const char *name, bool force)
 {
 	const struct original *original = find_original(like);
@@ -284,7 +303,7 @@ int new_copy(const char *kind, const char *like, const char *name, bool force)
 	if (scenario == NULL || !read_original(&copy)) {
 		complain("the source of `%s` is missing from the installation: install synod again", like);
 	} else {
-		status = write_copy(&copy, scenario_path, scenario);
+		status = leaves_no_source(&copy) ? write_copy(&copy, scenario_path, scenario) : EXIT_USAGE;
 	}
 	if (status == EXIT_DONE) {
 		printf("%s/: edit this copy of %s, and compare both with `", name, like);

@@ -361,6 +361,8 @@ TEST(a_copy_replaces_nothing)
 	expect("test ! -e x && grep mine x.yaml && rm x.yaml && mkdir x && $INSTALLED new x --kind attack --like random", 2,
 		"x exists");
 	expect("$INSTALLED new x --kind attack --like random --force && ls x", 0, "random_anywhere.c");
+	expect("$INSTALLED new x --kind attack --like targeted --force", 2, "x/random_anywhere.c is no file of `targeted`");
+	expect("test ! -e x/targeted.c && $INSTALLED new x --kind attack --like random --force", 0, NULL);
 	expect("touch y.c && $INSTALLED new y --kind attack --like random", 2, "y.c may be the source of another module");
 }
 
