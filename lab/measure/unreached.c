@@ -110,11 +110,16 @@ static bool note_value(const struct owner *owner, const struct param *param, dou
 	const bool is_ramp = (param->flags & PARAM_RAMP) != 0;
 	const double from_ns = is_ramp ? sibling_ns(owner, "from") : 0;
 	const double length_ns = is_in_epochs ? value * sibling_ns(owner, "epoch") : value;
-	if (from_ns + (is_ramp ? RAMP_REACHED : 1) * length_ns <= (double)owner->horizon.at_ns) {
+	const double reached_ns = from_ns + (is_ramp ? RAMP_REACHED : 1) * length_ns;
+	const double until_ns = is_ramp ? sibling_ns(owner, "until") : 0;
+	const bool is_cut_off = until_ns > 0 && until_ns < reached_ns;
+	if (!is_cut_off && reached_ns <= (double)owner->horizon.at_ns) {
 		return false;
 	}
 	note(lab, key.text, PHRASE("%s%g s", is_ramp ? "a ramp until " : "", (from_ns + length_ns) / SIM_SECOND),
-		PHRASE("%s at %.4g s. " RUN_LONGER, owner->horizon.event, sim_time_to_s(owner->horizon.at_ns + 1)));
+		is_cut_off
+			? PHRASE("`%s` ends at %g s. Lower the ramp, or let it end later", owner->path, until_ns / SIM_SECOND)
+			: PHRASE("%s at %.4g s. " RUN_LONGER, owner->horizon.event, sim_time_to_s(owner->horizon.at_ns + 1)));
 	return true;
 }
 

@@ -125,6 +125,13 @@ class Times(unittest.TestCase):
         for stop in "time", "arrivals":
             self.assertEqual(late(stop={stop: "3 s"}, **TIMES["arrivals over"][1]("3 s")), "")
 
+    def test_an_attack_that_ends_within_its_ramp(self):
+        ramp = {"kind": "random", "count": 2, "ramp": "1.5 s"}
+        for end in "until", "lasts":
+            self.assertIn("(a ramp until 1.5 s) was not reached: `attacks.0` ends at 1 s",
+                          late(attacks=[ramp | {end: "1 s"}]))
+            self.assertEqual(late(attacks=[ramp | {end: "1.5 s"}]), "")
+
     def test_a_fault_that_misses_some_runs(self):
         study = run(replications=10, workload={"kind": "requests", "arrivals": "10 /s"},
                     faults=[{"kind": "loss", "probability": .5, "from": "2 s"}])
