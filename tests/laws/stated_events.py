@@ -298,6 +298,11 @@ class Jobs(unittest.TestCase):
         self.assertIn("observer_lag_mean_s", row(until="off")["missing_events"])
         self.assertNotIn("observer_lag_mean_s", str(healthy["missing_events"]))
 
+    def test_the_usual_delay_of_a_validator_is_no_outage(self):
+        study = run(workload={"kind": "jobs", "observers": 2, "poll": "10 ms", "request": "1 ms"}, protocol="hotstuff",
+                    network={"latency": "100 ms"}, stop={"items": 10}, replications=5)
+        self.assertNotIn("observer_lag_mean_s", str([row["missing_events"] for row in study.table()]))
+
     def test_workers_are_approved_without_consensus(self):
         rows = run(workload={"kind": "jobs"}, stop={"items": 60}, sweep={"protocol": ["none", "central"]}).table()
         self.assertGreater(rows[0]["jobs_completed"], .95 * rows[1]["jobs_completed"])

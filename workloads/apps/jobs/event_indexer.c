@@ -5,6 +5,7 @@
 #include "sim/real.h"
 #include "workloads/outside.h"
 
+#include <math.h>
 #include <string.h>
 
 static void add(struct outside *outside, struct event_list *list, const struct event *event)
@@ -52,6 +53,8 @@ void observers_publish(struct outside *outside, struct observers *observers, uin
 	for (uint32_t i = 0; i < effect->n_events && observers->settings->observers > 0; i++) {
 		const struct event event = {command->number, i, first_execution(outside, observers, command->number)};
 		add(outside, &observers->lists[node], &event);
+		observers->delay_sum_s += sim_time_to_s(outside_now(outside) - event.at);
+		observers->n_delays += outside_now(outside) > event.at;
 	}
 }
 
@@ -140,7 +143,9 @@ static bool has_seen(const struct observer *observer, const struct event *event)
 
 void observers_report(const struct outside *outside, struct observers *observers)
 {
-	const double usual_s = sim_time_to_s(observers->settings->poll_ns) + sim_time_to_s(observers->settings->request_ns);
+	const double poll_s = sim_time_to_s(observers->settings->poll_ns) + sim_time_to_s(observers->settings->request_ns);
+	/* With quick polls, most of the usual lag is the time until the observer's validator executes an event. */
+	const double usual_s = fmax(poll_s, observers->delay_sum_s / fmax((double)observers->n_delays, 1));
 	const struct event_list *longest = observers->lists;
 	for (uint32_t i = 1; i < outside_n_validators(outside); i++) {
 		longest = observers->lists[i].n > longest->n ? &observers->lists[i] : longest;

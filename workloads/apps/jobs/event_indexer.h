@@ -34,6 +34,8 @@ struct observers {
 	struct event_list *lists;    /* by validator */
 	double lag_sum_s, catchup_s; /* catchup_s: the longest recovery; NaN: no outage */
 	uint64_t n_lags, backlog_max;
+	double delay_sum_s; /* of the executions of events after their first ones */
+	uint64_t n_delays;
 	uint64_t n_overdue; /* from observers_report */
 	sim_time *first_at; /* by transaction: the time of its events, plus 1; 0: it has none yet */
 	size_t first_at_capacity;
@@ -46,7 +48,7 @@ void observers_publish(struct outside *outside, struct observers *observers, uin
 /* Handlers of market_timers: the observer polls, or the answer arrives. `state` is the struct market. */
 void observer_requests(struct outside *outside, void *state, uint64_t number);
 void observer_receives(struct outside *outside, void *state, uint64_t number);
-/* At the end, counts the events that observers have lacked for much longer than a poll takes. */
+/* At the end, counts the events that observers have lacked for much longer than a poll or a validator takes. */
 void observers_report(const struct outside *outside, struct observers *observers);
 /* Checks the invariant `index`: each observer has a prefix of the events, complete and without duplicates. */
 void observers_judge(struct outside *outside, const struct observers *observers);
