@@ -52,17 +52,19 @@ double stated_ratio(const char *from, const char *to)
 	return units_agree(&a, &b) && a.zero == b.zero ? a.size / b.size : (double)NAN;
 }
 
-/* A single letter may be a symbol, as in "Time (t)" and "Delay (d)". */
+/* A single letter may be a symbol, as in "Time (t)" and "Delay (d)". Some words are units only where they fit, unlike in
+ * "Accuracy (min)" and "Latency (per second)". */
 static enum unit_fit fit_of(const char *word, const char *own)
 {
 	if (!isnan(stated_ratio(own, word)) && strcmp(word, "d") != 0) {
 		return UNIT_FITS;
 	}
-	const bool is_unit = !isnan(unit_of(word).size) && (word[1] != '\0' || strchr("s%g", word[0]) != NULL);
+	const bool is_prose = strcmp(word, "min") == 0 || strncmp(word, "per ", 4) == 0;
+	const bool is_unit = !is_prose && !isnan(unit_of(word).size) && (word[1] != '\0' || strchr("s%g", word[0]) != NULL);
 	if (!isnan(unit_of(own).size)) {
 		return is_unit ? UNIT_CONFLICTS : UNIT_UNCHECKED;
 	}
-	return is_unit ? UNIT_UNCHECKED : UNIT_UNSTATED;
+	return is_unit || is_prose ? UNIT_UNCHECKED : UNIT_UNSTATED;
 }
 
 /* The length of the words at `at` that may precede a unit; 0: there are none. */
@@ -75,7 +77,7 @@ static size_t lead_length(const char *text, const char *at)
 		const bool is_plural = at > text && at[-1] != ' ' && strncmp(at, "(s) ", 4) == 0; /* "Request(s) per second" */
 		return !is_plural;
 	}
-	if (strncmp(at, ", ", 2) == 0) {
+	if (strncmp(at, ", ", 2) == 0 || strncmp(at, "; ", 2) == 0) {
 		return 2;
 	}
 	const size_t n = strspn(at, " /"); /* "Latency / ms" and "Loss %", but not "Latency at 20 ms" */
@@ -88,7 +90,7 @@ struct stated_unit stated_unit(const char *text, const char *own)
 	struct stated_unit stated = {UNIT_UNSTATED, .scale = 1};
 	snprintf(stated.bare, sizeof(stated.bare), "%s", text != NULL ? text : "");
 	for (const char *at = text; at != NULL && *at != '\0' && stated.fit != UNIT_FITS; at++) {
-		const char *start = at + lead_length(text, at), *end = start + strcspn(start, ",()[]");
+		const char *start = at + lead_length(text, at), *end = start + strcspn(start, ",;()[]");
 		char word[sizeof(stated.unit)];
 		snprintf(word, sizeof(word), "%.*s", (int)(end - start) - (end > start && end[-1] == ' '), start);
 		const bool opens = *at == '(' || *at == '[';
@@ -101,9 +103,9 @@ struct stated_unit stated_unit(const char *text, const char *own)
 		stated.fit = fit;
 		strcpy(stated.unit, word);
 		if (fit == UNIT_FITS) {
-			const bool keeps_bracket = opens && *end == ','; /* "(ms, p99)" becomes "(p99)" */
+			const bool keeps_bracket = opens && (*end == ',' || *end == ';'); /* "(ms, p99)" becomes "(p99)" */
 			const char *cut = keeps_bracket ? at + 1 : at - (at > text && at[-1] == ' ');
-			end += keeps_bracket ? strspn(end, ", ") : (size_t)(opens && *end != '\0');
+			end += keeps_bracket ? strspn(end, ",; ") : (size_t)(opens && *end != '\0');
 			end -= !opens && end[-1] == ' ';
 			snprintf(stated.bare, sizeof(stated.bare), "%.*s%s", (int)(cut - text), text, end);
 			stated.scale = stated_ratio(own, word);
