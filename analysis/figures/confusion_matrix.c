@@ -110,6 +110,7 @@ static void draw_matrix(const struct matrices *all, struct plot *plot, size_t gr
 	plot_label(plot, plot->panel_left - plot->page.left_pt + 2 * PAD_PT, plot->panel_top - plot->page.panel_pt / 2,
 		plot->request->y_label != NULL ? plot->request->y_label : "true class",
 		"center rotate by 90 tc rgb grey_dark font font_text");
+	script_name_group(plot, all->layout.axes[AXIS_PANEL].names[group]);
 	const size_t block = plot_block(plot, "decided class, true class from the last, mean share (%) or -1 for none");
 	fputs("unset grid\nunset colorbox\nset border 0\nset cbrange [0:100]\n"
 		  "set palette defined (0 '#f7fafd', 15 '#c6dbef', 55 '#3577b5', 100 '#0b2f66')\n"
@@ -118,12 +119,14 @@ static void draw_matrix(const struct matrices *all, struct plot *plot, size_t gr
 	for (size_t truth = 0; truth < n; truth++) {
 		gnuplot_text(plot->script, all->names.names[truth], GNUPLOT_FORMAT);
 		script_name_place(plot, 'y', n - 1 - truth, all->names.names[truth]);
-		script_name_whole(plot, all->names.names[truth], all->whole[truth]);
 		fprintf(plot->script, " %zu%s", n - 1 - truth, truth + 1 < n ? ", " : ")\n");
 		for (size_t c = 0; c < n; c++) {
 			const double mean = layout_cell(&all->layout, &all->cells[truth][c]->pivot, place)->shown.mean;
 			fprintf(plot->data, "%zu %zu %.10g\n", c, n - 1 - truth, isnan(mean) ? -1 : 100 * mean);
 		}
+	}
+	for (size_t c = 0; c < n; c++) {
+		script_name_whole(plot, all->names.names[c], all->whole[c]);
 	}
 	fprintf(plot->script,
 		"plot data index %zu using 1:2:($3 > 0 ? 0.48 : 0):(0.48):3 with boxxyerror lc palette fs solid 1 noborder",

@@ -164,6 +164,8 @@ void script_write_names(struct plot *plot);
 /* Records the name of a place along `x` or `y` in the last panel. plot_panel records those of `page.x`. */
 void script_name_place(struct plot *plot, char axis, size_t place, const char *name);
 void script_name_x(struct plot *plot, const struct axis *x);
+/* Records the group of runs in the last panel, if the comments of its blocks do not name it. */
+void script_name_group(struct plot *plot, const char *name);
 /* Records the whole name behind one with an ellipsis. plot_end records those of the swept values. */
 void script_name_whole(struct plot *plot, const char *shown, const char *whole);
 

@@ -125,6 +125,7 @@ static enum figure_outcome draw_bars(
 				.x_max = 1.17 * fmax(bars->largest, 1),
 				.y_min = -.6,
 				.y_max = (double)influence->n_keys - .4});
+		script_name_group(&plot, settings->names[settings->of_row[influence->grouping.part_row[part]]]);
 		draw_panel(bars, part, plot.stacked || part % columns == 0, &plot);
 	}
 	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;

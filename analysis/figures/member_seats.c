@@ -162,6 +162,7 @@ static void draw_run(const struct seats *seats, size_t p, struct plot *plot)
 			.x_max = run->end_s > 0 ? run->end_s : 1,
 			.y_min = -.5,
 			.y_max = n - .5 + band});
+	script_name_group(plot, plot->page.panels != NULL ? plot->page.panels->names[p] : "");
 	fprintf(plot->script, "unset grid\nset ytics 0, %g, %g\nplot NaN notitle", ceil(n / 10), n - 1);
 	draw_members(seats, run, false, plot);
 	draw_members(seats, run, true, plot);

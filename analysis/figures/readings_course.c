@@ -408,6 +408,7 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 			.y_min = low - room / 20,
 			.y_max = high + room / 20};
 		plot_panel(&plot, &panel);
+		script_name_group(&plot, panel.title);
 		draw_panel(course, p, &plot, &panel);
 	}
 	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;

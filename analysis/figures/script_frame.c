@@ -93,6 +93,12 @@ void script_name_place(struct plot *plot, char axis, size_t place, const char *n
 	write_name(plot->names, name);
 }
 
+void script_name_group(struct plot *plot, const char *name)
+{
+	fputs("#  group: ", plot->names);
+	write_name(plot->names, name);
+}
+
 void script_name_x(struct plot *plot, const struct axis *x)
 {
 	for (size_t i = 0; x != NULL && i < x->n; i++) {

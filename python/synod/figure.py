@@ -29,6 +29,12 @@ def place_names(script: str) -> dict[int, dict[str, dict[int, str]]]:
     return panels
 
 
+def panel_groups(script: str) -> dict[int, str]:
+    """The groups of runs that the script's last comments name, by the first block of their panel."""
+    found = re.findall(r"^# panel from block (\d+)\n(?:#  .*\n)*?#  group: (.*)$", script, re.MULTILINE)
+    return {int(block): name for block, name in found}
+
+
 def unshortened(text: str, script: str) -> str:
     """The text with the whole names in place of those that end or continue with an ellipsis."""
     pairs = re.findall(r"^# shortened: (.*)\n# whole: (.*)$", script, re.MULTILINE) if "…" in text else []
@@ -110,14 +116,14 @@ class Figure:
         """
         import pandas
 
-        panels = place_names(self._script)
+        panels, groups = place_names(self._script), panel_groups(self._script)
         labels = re.findall(r"^# label: (.*)$", self._script, re.MULTILINE)
-        frames, axes = [], dict[str, dict[int, str]]()
+        frames, axes, group = [], dict[str, dict[int, str]](), ""
         for at, block in enumerate(self._numbers.split("\n\n\n")):
-            axes = panels.get(at, axes)
+            axes, group = panels.get(at, axes), groups.get(at, group)
             if not block.strip() or len(frame := block_frame(block, labels)) == 0:
                 continue
-            frame["group"] = unshortened(frame["group"].iloc[0], self._script)
+            frame["group"] = unshortened(group or frame["group"].iloc[0], self._script)
             for column, (axis, names) in zip(frame.columns[2:], axes.items()):  # the places come first
                 whole = {place: unshortened(name, self._script) for place, name in names.items()}
                 frame[f"{axis}_name"] = frame[column].round().map(whole)

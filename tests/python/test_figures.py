@@ -107,7 +107,9 @@ class Units(Case):
         for kpi, label, factor in [
                 (LATENCY, "Latency [seconds]", 1), (LATENCY, "Latency in s", 1), (LATENCY, "Latency (mean, µs)", 1e6),
                 (LATENCY, "Latency / s", 1), (LATENCY, "Latency at 2 s", 1e3), (LATENCY, "Latency (min, max)", 1e3),
-                ("throughput_per_s", "Requests / s", 1),
+                (LATENCY, "Latency (s; log scale)", 1), (LATENCY, "Latency (mean; s)", 1),
+                (LATENCY, "Latency (per second)", 1e3), ("availability", "Uptime (min)", 100),
+                ("throughput_per_s", "Requests / s", 1), ("throughput_per_s", "Requests (per minute)", 60),
                 (LATENCY, "Delay (d)", 1e3), (LATENCY, "Time (t)", 1e3), (LATENCY, "Wait (min)", 1 / 60),
                 ("bytes_per_item", "Traffic (KiB per request)", 1 / 1024), ("bytes", "Traffic (MB)", 1e-6),
                 ("throughput_per_s", "Request(s) per second", 1), ("throughput_per_s", "Rate (ktx/s)", 1e-3),
@@ -130,6 +132,16 @@ class Units(Case):
         delays = synod.run(SMALL, sweep={"network.latency": ["20 ms", "0.1 s", "2 s"]})
         self.assertEqual(list(delays.plot("line", xlabel="Delay (ms)").data.iloc[:, 2]), [20, 100, 2000])
         self.assertEqual(list(delays.plot("box", xlabel="Delay (ms)").data["x_name"]), ["20", "100", "2000"])
+
+    def test_per_cent_along_x_leaves_other_numbers_alone(self):
+        result = synod.run({**SMALL, "network": JITTER, "attacks": [{"kind": "silent"}]},
+                           sweep={"network.loss": [0, .02, .1], "network.latency.sigma": [.2, .5],
+                                  "attacks.0.count": [0, 1]})
+        names = {"network.latency.sigma": "Sigma", "attacks.0.count": "Faulty"}
+        lines = result.plot("line", kpi=LATENCY, xlabel="Loss (%)", names=names).data
+        self.assertEqual(set(lines["group"]) - {""}, {f"Sigma {s}, Faulty {n}" for s in (.2, .5) for n in (0, 1)})
+        cells = result.plot("heat", kpi=LATENCY, x="attacks.0.count", xlabel="Faulty (%)").data
+        self.assertEqual(set(cells["x_name"]), {"0", "1"})
 
     def test_a_bound_keeps_its_value(self):
         panels = [{"kpi": LATENCY, "x": "validators", "bound": "y = 80"}]
@@ -187,6 +199,32 @@ class Names(Case):
         bars = stalled().plot("cost", kpi=LATENCY, by="network.loss", where={"protocol": "raft"}).data
         self.assertEqual(list(bars["x_name"]), ["0", "0.02"])
         numpy.testing.assert_allclose(bars["mean"], expected[:, "raft"].dropna())
+
+    def test_confusion_matrices_name_their_classes_and_runs(self):
+        classes = ["ant", LONG, "zebra"]
+        Path("a.csv").write_text("truth,a,b,c\n" + "".join(",".join([f'"{name}"'] * 4) + "\n" for name in 4 * classes))
+        result = synod.run({"protocol": "none", "workload": {"kind": "readings", "data": "a.csv", "truth": "truth"},
+                            "attacks": [{"kind": "random"}], "record": ["confusion"]},
+                           zip={"case": ["honest", LONG], "attacks.0.count": [0, 2]})
+        cells = result.plot("confusion").data
+        self.assertEqual(set(cells["y_name"]), set(classes))
+        recalls = cells[cells["x_name"] == cells["y_name"]].groupby("group")["mean share (%) or -1 for none"].mean()
+        expected = 100 * means(result, "accuracy", "case")
+        numpy.testing.assert_allclose(recalls[expected.index], expected)
+
+    def test_panels_of_single_runs_and_of_samples_name_their_groups(self):
+        Path("a.csv").write_text("truth,a,b,c\n" + "".join(f"{i},{i + .1},{i - .2},{i + .9}\n" for i in range(9)))
+        readings = synod.run({"protocol": "none", "workload": {"kind": "readings", "data": "a.csv", "truth": "truth"},
+                              "record": ["readings"]}, sweep={"aggregator": ["mean", "median"]})
+        decisions = readings.plot("readings").data.groupby("group")["decision"].min()
+        numpy.testing.assert_allclose(decisions[["mean", "median"]], [.8 / 3, .1], rtol=1e-5)
+        seats = synod.run({**SMALL, "workload": "dimweight", "scorer": "mad", "record": ["membership"],
+                           "membership": {"kind": "suspend", "every": 2}}, sweep={"protocol": ["pbft", "raft"]})
+        self.assertEqual(set(seats.plot("seats").data["group"]), {"pbft", "raft"})
+        ranges = {"network.latency": {"from": "1 ms", "to": "50 ms"}, "validators": {"from": 4, "to": 7}}
+        sampled = synod.run({**SMALL, "sample": {"kind": "sobol", "points": 32},
+                             "sweep": {**ranges, "protocol": ["pbft", "raft"]}})
+        self.assertEqual(set(sampled.plot("influence").data["group"]), {"pbft", "raft"})
 
     def test_a_name_for_one_key_wins(self):
         result = synod.run({**SMALL, "workload": "dimweight"},
