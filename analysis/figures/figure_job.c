@@ -85,13 +85,30 @@ struct shown_kpi *job_quantity(const struct figure_job *job, const struct column
 	return kpi;
 }
 
+/* Of two units, as in "Timeout (s) against latency (ms)", the second is that of the cells if a key has the first. */
+static void follow_title(struct quantity *quantity, const struct figure_job *job)
+{
+	const struct stated_unit first = stated_unit(job->request->title, quantity->unit);
+	bool is_of_key = false;
+	for (size_t f = 0; f < job->frame->n_factors; f++) {
+		const struct stated_unit shown = stated_unit(job->frame->factors[f].label, first.unit);
+		is_of_key |= shown.fit == UNIT_FITS && shown.scale == 1;
+	}
+	const bool has_second = stated_unit(first.bare, quantity->unit).fit == UNIT_FITS;
+	quantity_follow(quantity, is_of_key && has_second ? first.bare : job->request->title);
+}
+
 struct quantity job_describe(const struct figure_job *job, const struct column *column, double largest)
 {
 	const struct figures_request *request = job->request;
 	const bool is_along_x = job->kind == &figure_latency_cdf || job->kind == &figure_survival;
 	const char *label = is_along_x ? request->x_label : request->y_label;
 	struct quantity quantity = frame_quantity(job->frame, column, largest);
-	quantity_follow(&quantity, job->kind == &figure_heat ? request->title : label);
+	if (job->kind == &figure_heat) {
+		follow_title(&quantity, job);
+	} else {
+		quantity_follow(&quantity, label);
+	}
 	return quantity;
 }
 

@@ -153,6 +153,13 @@ class Units(Case):
         self.assertIn("The numbers are the mean latency (ms).",
                       notes_of(requests(), "heat", kpi=LATENCY, title="none", note="none"))
 
+    def test_a_title_with_the_units_of_a_key_and_of_the_cells(self):
+        result = synod.run(SMALL, sweep={"protocol": ["pbft", "raft"], "network.latency": ["10 ms", "20 ms"]})
+        for title in "Delay (ms) against latency (s)", "Latency (s) by delay (ms)":
+            cells = result.plot("heat", kpi=LATENCY, title=title).data
+            self.assertAlmostEqual(cells["worst mean"].max(), result.runs[LATENCY].max())
+            self.assertIn("mean latency (s).", notes_of(result, "heat", kpi=LATENCY, title=title, note="none"))
+
     def test_tables(self):
         Path("names").write_text(f"{LATENCY} = Latency (µs)\nnetwork.loss = Loss (%)\n")
         table = synod.call("show", stalled().path, latex=True, kpi=LATENCY, names="names", where="protocol=raft")
