@@ -524,11 +524,15 @@ static void observe(struct node *node, const struct message *message)
 	if (slot->view != message->view || slot->committed_batch != NULL) {
 		return;
 	}
+	if (message->kind == PBFT_PRE_PREPARE && slot->batch == NULL &&
+		message->from == pbft_primary(node, message->view)) {
+		slot->batch = message->body;
+	}
+	if (slot->batch != NULL) { /* a restart keeps the batch, but clears the digest of its votes */
+		vote_set_settle(&slot->commits, node_arena(node), slot->batch->digest, node->n_validators);
+	}
 	if (message->kind == PBFT_COMMIT) {
 		vote_set_add(&slot->commits, node, message->from, message->digest, slot->batch != NULL);
-	} else if (slot->batch == NULL && message->from == pbft_primary(node, message->view)) {
-		slot->batch = message->body;
-		vote_set_settle(&slot->commits, node_arena(node), slot->batch->digest, node->n_validators);
 	}
 	if (slot->batch != NULL && slot->commits.n >= pbft_of(node)->quorum) {
 		node_log(node, "a quorum of commits in a view that this replica has left -> commit without a vote");

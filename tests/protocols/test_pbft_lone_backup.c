@@ -124,3 +124,23 @@ TEST(test_lone_backup_votes_in_the_next_view)
 	cluster_assert_story(cluster, "n3 executes 2 in view 0 [8]", "n3 executes 3 in view 1 [9]");
 	cluster_end(cluster);
 }
+
+/* A restart keeps the accepted batch, but clears its votes. The digest of cleared votes is also that of the empty batch. */
+TEST(test_restarted_lone_backup_counts_only_commits_for_its_batch)
+{
+	for (uint32_t n_committed = 0; n_committed <= 1; n_committed++) {
+		struct cluster *cluster = with_lone_backup(4, PBFT " write_delay=1ms");
+		cluster_crash(cluster, LEFT_AT + ms(10), LONE);
+		cluster_restart(cluster, LEFT_AT + ms(20), LONE);
+		cluster_run(cluster, LEFT_AT + ms(30));
+		const transaction_id accepted = 7;
+		const uint64_t digest = cluster_batch(cluster, &accepted, n_committed)->digest;
+		for (uint32_t from = 0; from < LONE; from++) {
+			cluster_inject(cluster, 0, LONE,
+				&(struct message){.kind = PBFT_COMMIT, .from = from, .instance = 1, .digest = digest});
+		}
+		cluster_run(cluster, LEFT_AT + ms(31));
+		assert_int_equal(cluster->nodes[LONE].n_executed, n_committed);
+		cluster_destroy(cluster);
+	}
+}
