@@ -240,7 +240,8 @@ TEST(waits_of_the_warm_up_are_not_blamed)
 		"validators: 4\nprotocol: pbft\nworkload: {kind: requests, arrivals: 20 /s}\nstop: {time: 12 s}\n"
 		"faults: [{kind: crash, nodes: [0], from: 1 s}]\n");
 	only_first_says("", "--set warmup=5s", "of the latency waited");
-	only_first_says("", "--set warmup=auto", "of the latency waited");
+	/* The automatic warm-up ends before the crash, so its waits count. */
+	only_first_says("--set warmup=auto", "--set warmup=5s", "of the latency waited");
 }
 
 TEST(lost_predictions_wait_for_the_timeout_of_clients)

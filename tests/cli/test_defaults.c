@@ -96,7 +96,7 @@ TEST(stated_rounds_lift_the_defaults_of_stop)
 TEST(a_stalled_training_ends_without_a_liveness_bound)
 {
 	write_file("s.yaml",
-		"validators: 5\nprotocol: pbft\nliveness_bound: off\nworkload: {kind: fltrain, rounds: 40}\nfaults: [{kind: partition, groups: [[3]], from: 1 s}]\n");
+		"validators: 5\nprotocol: pbft\nliveness_bound: off\nworkload: {kind: fltrain, rounds: 40}\nfaults: [{kind: loss, probability: 1, from: 1 s}]\n");
 	expect_note("--set stop.events=1e7", "reached `stop.time`", true);
 	write_file("s.yaml",
 		SERVER "data: synthetic, rows: 20, features: 2, population: 4, cohort: 2, compute: 1 s, rounds: 700}\n");

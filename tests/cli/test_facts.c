@@ -114,7 +114,7 @@ TEST(check_prints_the_liars_that_the_rule_assumes)
 		"workload: readings\naggregator: {kind: mean, before: nnm}\nstop: {items: 5}\n");
 	expect("$SYNOD check x.yaml | tee full.yaml", 0, "faulty: auto  # a third of each validator's peers");
 	expect("$SYNOD check x.yaml --json", 0, "\"faulty\": \"auto\"");
-	expect("$SYNOD run x.yaml --kpi mae -q >a && $SYNOD run full.yaml --kpi mae -q | cmp - a", 0, NULL);
+	expect("$SYNOD run x.yaml --json -q >a && $SYNOD run full.yaml --json -q | cmp - a", 0, NULL);
 	expect("$SYNOD check x.yaml --set 'sweep={aggregator.faulty: [auto, 3]}'", 0, "2 points");
 	check("workload: readings\naggregator: trimmed-mean\nattacks: [{kind: targeted, count: 1}]", 0,
 		"faulty: auto  # if all sources report: 1");

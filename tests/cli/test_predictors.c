@@ -66,7 +66,8 @@ TEST(the_trees_library_is_loaded_for_trees_alone)
 	}
 	expect("LD_DEBUG=files $SYNOD run s.yaml -q --set predictor=trees 2>&1 | grep -q xgboost", 0, NULL);
 	/* It says nothing of its own. */
-	expect("test \"$($SYNOD run s.yaml -q --set predictor=trees --set attacks=[] 2>&1 >/dev/null)\" = ''", 0, NULL);
+	expect(
+		"test \"$($SYNOD run s.yaml -q --set predictor.kind=trees --set attacks=[] 2>&1 >/dev/null)\" = ''", 0, NULL);
 }
 
 /* Validators 0 and 2 are in region a, and the website in region b. Validator 3 lies. */

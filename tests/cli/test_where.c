@@ -94,7 +94,7 @@ ALL_TESTS_WITH(prepare, remove_folder);
 TEST(the_summary_has_only_the_notes_and_violations_of_the_chosen_points)
 {
 	write_file("s.yaml",
-		"validators: 4\nworkload: dimweight\nstop: {items: 10}\nreplications: 2\n"
+		"validators: 4\nworkload: dimweight\nstop: {items: 10}\nreplications: 2\nnode: {send: 10 us}\n"
 		"attacks: [{kind: equivocate, nodes: [0]}]\n"
 		"sweep: {aggregator: [mean, median], protocol: [raft, pbft], attacks.0.nodes: [[0], []]}\n"
 		"claims: [{says: Safe., that: unsafe = 0}]\n");
