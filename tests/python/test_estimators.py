@@ -241,10 +241,12 @@ class Estimators(Case):
         scenario = {**readings(HOUSES[["area", "rooms", "grade"]], target="grade"), "validators": 3, "replications": 2,
                     "attacks": [{"kind": "label-flip", "count": 1}], "stop": {"items": 12}}
         sweep = {"attacks.0.count": [0, 1], "predictor.retrain": ["off", "50 ms"]}
-        guessing = dummy.DummyClassifier(strategy="uniform", random_state=numpy.random.RandomState(1))  # predicting changes it
+        # Its predictions change this model.
+        guessing = dummy.DummyClassifier(strategy="uniform", random_state=numpy.random.RandomState(1))
         for model in ensemble.RandomForestClassifier(3), guessing:
             digests = [list(synod.run(scenario, predictor=synod.predictor(model, **keys), sweep=sweep,
-                                      jobs=jobs).runs["digest"]) for keys, jobs in (({"reuse": False}, 1), ({}, 1), ({}, 2))]
+                                      jobs=jobs).runs["digest"])
+                       for keys, jobs in (({"reuse": False}, 1), ({}, 1), ({}, 2))]
             self.assertEqual(digests[1:], [digests[0]] * 2)
 
     def test_a_parameter_keeps_the_name_of_a_later_key(self):
