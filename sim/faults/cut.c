@@ -40,18 +40,31 @@ static bool stops(const struct cut *cut, uint32_t from, uint32_t to, sim_time no
 	return false;
 }
 
-bool world_reaches(const struct world *world, uint32_t from, uint32_t to)
+static inline const struct cut *cut_between(const struct world *world, uint32_t from, uint32_t to)
 {
 	if (from >= world->n_validators || to >= world->n_validators || from == to) {
-		return true;
+		return NULL;
 	}
 	for (uint32_t i = 0; i < world->n_cuts; i++) {
 		if (stops(world->cuts[i], from, to, world->now)) {
-			*world->cuts[i]->acted = true;
-			return false;
+			return world->cuts[i];
 		}
 	}
-	return true;
+	return NULL;
+}
+
+bool world_is_cut(const struct world *world, uint32_t from, uint32_t to)
+{
+	return cut_between(world, from, to) != NULL;
+}
+
+bool world_reaches(const struct world *world, uint32_t from, uint32_t to)
+{
+	const struct cut *cut = cut_between(world, from, to);
+	if (cut != NULL) {
+		*cut->acted = true;
+	}
+	return cut == NULL;
 }
 
 static void force(struct world *world, struct cut *cut, bool begins)

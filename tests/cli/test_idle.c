@@ -36,6 +36,14 @@ static void only_first_is_idle(const char *format, const char *idle, const char 
 	notes(keys, NULL);
 }
 
+/* Raft's followers send each other nothing. The measurements of a training look at all links, but use none. */
+TEST(a_cut_of_unused_links_in_a_training)
+{
+	only_first_is_idle("protocol: raft\nworkload: {kind: fltrain, data: synthetic, rows: 100, rounds: 12}\n"
+					   "faults: [{kind: cut, from_nodes: [@], to_nodes: [2], from: 200 ms, lasts: 600 ms}]",
+		"1", "0", "faults.0 (cut) had no effect");
+}
+
 TEST(attacks_on_predictions)
 {
 	only_first_is_idle("attacks: [{kind: targeted, count: 1, threshold: @}]", "1e9", "0",
