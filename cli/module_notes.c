@@ -21,6 +21,7 @@ static struct watched {
 	const struct synod_module *module;
 	uint64_t variables; /* their digest after loading */
 	bool calls_generator;
+	bool has_changed_in_worker;
 } watched[MODULES_MAX];
 static size_t n_watched;
 static struct note_list kept; /* from loading, and from results */
@@ -43,7 +44,7 @@ static void warn(const struct note_record *note)
 static void warn_of_variables(void)
 {
 	for (size_t i = 0; i < n_watched; i++) {
-		if (has_changed(&watched[i])) {
+		if (watched[i].has_changed_in_worker || has_changed(&watched[i])) {
 			const struct note_record note = note_on_variables(&watched[i]);
 			warn(&note);
 		}
@@ -96,6 +97,23 @@ bool modules_keep_state(void)
 	return false;
 }
 
+uint64_t modules_changed(void)
+{
+	_Static_assert(MODULES_MAX <= 64, "each module needs a bit");
+	uint64_t changed = 0;
+	for (size_t i = 0; i < n_watched; i++) {
+		changed |= (uint64_t)has_changed(&watched[i]) << i;
+	}
+	return changed;
+}
+
+void module_notes_hear(uint64_t changed_modules)
+{
+	for (size_t i = 0; i < n_watched; i++) {
+		watched[i].has_changed_in_worker |= (changed_modules >> i & 1) != 0;
+	}
+}
+
 static void copy_notes(const struct note_list *from, struct note_list *to)
 {
 	for (size_t i = 0; i < from->n; i++) {
@@ -117,7 +135,7 @@ void module_notes_add(struct note_list *notes)
 {
 	copy_notes(&kept, notes);
 	for (size_t i = 0; i < n_watched; i++) {
-		if (has_changed(&watched[i])) {
+		if (watched[i].has_changed_in_worker || has_changed(&watched[i])) {
 			note_list_put(notes, note_on_variables(&watched[i]));
 		}
 	}

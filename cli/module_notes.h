@@ -5,6 +5,8 @@
 
 #include "base/note_list.h"
 
+#include <stdint.h>
+
 struct results_header;
 struct scenario_file;
 struct synod_module;
@@ -14,6 +16,11 @@ void module_notes_watch(const struct synod_module *module, const char *path);
 
 /* May a run depend on earlier runs of this process, since a module has changed a variable or calls `rand`? */
 bool modules_keep_state(void);
+
+/* Returns a bit for each module, in the order of loading, whose variables have changed in this process. */
+uint64_t modules_changed(void);
+/* Takes over such bits from the workers of a sweep under MPI, which have loaded the same modules. */
+void module_notes_hear(uint64_t changed_modules);
 
 /* Takes over the notes on modules that a result has stored, since its runs took place in another process. */
 void module_notes_keep(const struct results_header *header);

@@ -10,6 +10,7 @@
 #include "command.h"
 #include "invoke_run_command.h"
 #include "launcher.h"
+#include "module_notes.h"
 #include "modules.h"
 
 #include <errno.h>
@@ -560,7 +561,7 @@ void ranks_follow(struct ranks *ranks, bool ended)
 
 int worker_main(const char *argument)
 {
-	struct worker_settings worker = {.version = modules_build()};
+	struct worker_settings worker = {.version = modules_build(), .changed_modules = modules_changed};
 	if (argument == NULL ||
 		sscanf(argument, "%d,%d,%u,%u", &worker.messages, &worker.last_words, &worker.n_threads, &worker.n_processes) !=
 			4) {

@@ -21,6 +21,7 @@ struct dispatcher {
 	uint32_t *holders;                           /* by place: FREE, KEPT or the worker's number + 1 */
 	bool *waiting;                               /* by worker: it asked when no run was free */
 	uint64_t events;
+	uint64_t changed_modules;
 	char *error; /* of 512 bytes; "": none yet */
 };
 
@@ -188,6 +189,14 @@ static void record_crash(struct dispatcher *dispatcher, unsigned worker, const u
 	assign_waiting(dispatcher);
 }
 
+static void note_modules(struct dispatcher *dispatcher, const unsigned char *bytes, size_t n_bytes)
+{
+	uint64_t changed;
+	assert(n_bytes == sizeof(changed));
+	memcpy(&changed, bytes, sizeof(changed));
+	dispatcher->changed_modules |= changed;
+}
+
 static void handle_message(
 	struct dispatcher *dispatcher, unsigned worker, const struct dispatch_header *head, const unsigned char *bytes)
 {
@@ -200,6 +209,9 @@ static void handle_message(
 		break;
 	case DISPATCH_RESULT:
 		keep(dispatcher, bytes, head->n_bytes);
+		break;
+	case DISPATCH_MODULES:
+		note_modules(dispatcher, bytes, head->n_bytes);
 		break;
 	case DISPATCH_CRASHED:
 		record_crash(dispatcher, worker, bytes, head->n_bytes);
@@ -251,8 +263,8 @@ static bool is_over(const struct dispatcher *dispatcher)
 											  : stopping_rule_is_met(dispatcher->request->until);
 }
 
-enum run_all_outcome run_dispatched(
-	const struct run_all_request *request, const struct transport *transport, const char *version, char error[512])
+enum run_all_outcome run_dispatched(const struct run_all_request *request, const struct transport *transport,
+	const char *version, uint64_t *changed_modules, char error[512])
 {
 	struct dispatcher dispatcher = {.request = request, .transport = transport, .version = version, .error = error};
 	double started_s = clock_s(CLOCK_MONOTONIC), told_s = started_s;
@@ -274,6 +286,7 @@ enum run_all_outcome run_dispatched(
 		}
 	}
 	report_progress(&dispatcher, started_s);
+	*changed_modules = dispatcher.changed_modules;
 	free(dispatcher.holders);
 	free(dispatcher.waiting);
 	return interrupted ? RUN_ALL_INTERRUPTED : error[0] != '\0' ? RUN_ALL_FAILED : RUN_ALL_DONE;

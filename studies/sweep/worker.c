@@ -21,6 +21,7 @@ struct worker {
 	pthread_cond_t wake;
 	struct run_range runs; /* to be begun */
 	bool asked;
+	uint64_t changed_modules; /* that the dispatcher knows */
 };
 
 /* The dispatcher is gone. */
@@ -118,7 +119,13 @@ static void send_result(void *context, uint64_t run, const struct run_blocks *ro
 	size_t n_bytes;
 	unsigned char *bytes = run_pack(state->schemas.tables, run, &wanted, sizeof(*summary), &n_bytes);
 	memcpy(bytes, summary, sizeof(*summary));
+	/* The sweep may end with this result, so the dispatcher must hear of the modules first. */
+	const uint64_t changed = state->worker->changed_modules();
 	pthread_mutex_lock(&state->lock);
+	if ((changed & ~state->changed_modules) != 0) {
+		state->changed_modules |= changed;
+		send_message(state->worker->messages, DISPATCH_MODULES, &changed, sizeof(changed));
+	}
 	send_message(state->worker->messages, DISPATCH_RESULT, bytes, n_bytes);
 	pthread_mutex_unlock(&state->lock);
 	free(bytes);

@@ -573,15 +573,24 @@ TEST(their_references_are_cited)
 	expect("$INSTALLED cite cited.h5", 0, "cited.h5 was made with modules; load them with --module FILE.so");
 }
 
+#define ON_TWO_RANKS \
+	"OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 ASAN_OPTIONS=detect_leaks=0 mpirun --oversubscribe -n 2 "
+
 TEST(ranks_load_them_too)
 {
 	if (getenv("MODULE") == NULL) {
 		skip_without("MPI");
 	}
-	expect(
-		"OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 ASAN_OPTIONS=detect_leaks=0 mpirun --oversubscribe "
-		"-n 2 $INSTALLED run small.yaml -q --module all.so -o r.h5 && "
-		"$INSTALLED run small.yaml -q --module all.so -o s.h5 && cmp r.h5 s.h5",
+	expect(ON_TWO_RANKS "$INSTALLED run small.yaml -q --module all.so -o r.h5 && "
+						"$INSTALLED run small.yaml -q --module all.so -o s.h5 && cmp r.h5 s.h5",
+		0, NULL);
+	/* Only the second module changes a variable, and it does so in the sweep's only run. */
+	write_crafting();
+	expect(SLIP("static volatile int n; n++") ON_TWO_RANKS
+		"$INSTALLED run slip.yaml -q --set replications=1 --module all.so --module slip.so -o ranks.h5",
+		0, "warning: the module `slip` has changed a global or static variable");
+	expect("$INSTALLED run slip.yaml -q --set replications=1 --module all.so --module slip.so -o threads.h5 && "
+		   "cmp ranks.h5 threads.h5",
 		0, NULL);
 }
 

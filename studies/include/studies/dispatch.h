@@ -16,6 +16,7 @@ enum dispatch_kind {
 	DISPATCH_CRASHED, /* about a worker that crashed and is restarted: the run as uint64_t, then the reason as text */
 	DISPATCH_FAILED,  /* about a worker that can't continue: the reason as text */
 	DISPATCH_END,     /* to a rank: its worker has no runs left and can be ended; and back: it has ended */
+	DISPATCH_MODULES, /* from a worker, before a result: the new value of its `changed_modules`, as uint64_t */
 };
 
 struct dispatch_header {
@@ -34,9 +35,10 @@ struct transport {
 	void *context;
 };
 
-/* Like run_all, on the workers instead of threads. `version`: the version that workers must have. */
-enum run_all_outcome run_dispatched(
-	const struct run_all_request *request, const struct transport *post, const char *version, char error[512]);
+/* Like run_all, on the workers instead of threads. `version`: the version that workers must have. `changed_modules`
+ * gets the bits that any worker has reported. */
+enum run_all_outcome run_dispatched(const struct run_all_request *request, const struct transport *post,
+	const char *version, uint64_t *changed_modules, char error[512]);
 
 struct worker_settings {
 	int messages;   /* the socket to the dispatcher */
@@ -44,6 +46,8 @@ struct worker_settings {
 	unsigned n_threads;
 	unsigned n_processes; /* processes that share the machine's memory, itself included */
 	const char *version;
+	/* Returns a bit for each module whose variables have changed in this process. Any thread calls it after a run. */
+	uint64_t (*changed_modules)(void);
 };
 
 /* Executes the runs that it is assigned until it is killed. Returns only after reporting a failure. */
