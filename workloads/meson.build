@@ -64,6 +64,7 @@ workloads_sources = files(
   'apps/fltrain/node_training.c',
   'apps/fltrain/rare_nodes.c',
   'apps/fltrain/round_items.c',
+  'apps/fltrain/stand_ins.c',
   'apps/fltrain/stale_weights.c',
   'apps/fltrain/session_requests.c',
   'apps/fltrain/optimiser.c',

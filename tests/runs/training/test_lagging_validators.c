@@ -37,12 +37,48 @@ TEST(a_cut_costs_no_more_than_a_crash)
 	}
 }
 
-/* The follower hears of each round two seconds late. Its turn waits until three rounds of 80 ms have closed. */
+/* The first round takes 15 delays, and no later one takes longer. One follower is still catching up in its turn. */
+TEST(a_follower_that_has_returned_is_not_awaited)
+{
+	for (int follower = 1; follower < 7; follower++) {
+		char fault[100];
+		snprintf(fault, sizeof(fault), "{kind: isolate, nodes: [%d], from: 1 s, lasts: 4 s}", follower);
+		assert_run(run_text(TRAINING SMALL "rounds: 75}\n", "pbft", fault), "completed", "outage_max_s < .151");
+	}
+}
+
+/* The follower hears of each round two seconds late. No wait is longer than the first round. */
 TEST(a_follower_far_behind_is_passed_over)
 {
 	assert_run(
 		run_text(TRAINING SMALL "rounds: 60}\n", "pbft", "{kind: slow-link, to_nodes: [4], delay: 2 s, from: 1 s}"),
-		"completed", "outage_max_s < .35");
+		"completed", "outage_max_s < .151");
+}
+
+static double late_latency_s(const char *protocol, const char *fault)
+{
+	struct outcome *outcome = run_text("validators: 4\nprotocol: %s\nfaults: [%s]\nwarmup: 4 s\n"
+									   "network: {latency: {kind: regions, place: [euw1, euw1, euw1, apse2]}}\n" SMALL
+									   "rounds: 200, compute: 30 ms}\n",
+		protocol, fault);
+	const double latency_s = kpi(outcome, "latency_mean_s");
+	outcome_close(outcome);
+	return latency_s;
+}
+
+/* Sydney is always three rounds behind Ireland. Its answers take over 120 ms longer, and they hold up the next ones. */
+TEST(a_distant_follower_keeps_its_turns)
+{
+	static const char *const protocols[] = {"pbft", "raft"};
+	static const char *const faults[] = {"{kind: isolate, nodes: [3], from: 1 s, lasts: 50 ms}",
+		"{kind: crash, nodes: [3], lasts: 500 ms}", "{kind: pause, nodes: [3], from: 1 s, lasts: 500 ms}"};
+	for (size_t p = 0; p < 2; p++) {
+		const double usual_s = late_latency_s(protocols[p], "");
+		assert_true(usual_s > .03 + .12 / 4);
+		for (size_t f = 0; f < 3; f++) {
+			assert_near(late_latency_s(protocols[p], faults[f]), usual_s, .03 * usual_s);
+		}
+	}
 }
 
 /* Six validators have the final model, and one has an early one. */

@@ -91,6 +91,9 @@ struct model_spread model_spread_of(const struct fltrain_shared *shared, const s
 	return spread;
 }
 
+/* Validators close a round at different times. One that is more rounds behind another one has fallen behind. */
+#define USUAL_LAG_ROUNDS 2
+
 struct model_spread model_spread_of_replicas(const struct outside *outside, const struct fltrain_shared *shared)
 {
 	struct arena scratch = {0};
@@ -104,9 +107,10 @@ struct model_spread model_spread_of_replicas(const struct outside *outside, cons
 			n++;
 		}
 	}
+	const bool may_fall_behind = !outside->replicas_differ && outside->ops->is_disturbed(outside);
 	uint32_t common = newest;
 	for (uint32_t i = 0; i < n; i++) {
-		const bool has_fallen_behind = !outside->replicas_differ && versions[i]->number + USUAL_LAG_ROUNDS < newest;
+		const bool has_fallen_behind = may_fall_behind && versions[i]->number + USUAL_LAG_ROUNDS < newest;
 		if (versions[i]->number < common && !has_fallen_behind) {
 			common = versions[i]->number;
 		}

@@ -6,9 +6,6 @@
 
 #include "results/kpi.h"
 
-/* Validators close a round at different times. One that is more rounds behind another one has fallen behind. */
-#define USUAL_LAG_ROUNDS 2
-
 struct model_spread {
 	struct evaluation mean;  /* over the nodes */
 	double worst_accuracy;   /* of a node */
@@ -20,7 +17,7 @@ struct model_spread {
 /* All numbers are NaN without models. Each model is evaluated, unless it has been, or has the weights of the one before it. */
 struct model_spread model_spread_of(const struct fltrain_shared *shared, const struct version *models, uint32_t n);
 /* The same for the validators' replicas, after the last round that all of them have closed. Under consensus, one that has
- * fallen behind counts with its own last model, and does not hold the others back. */
+ * fallen behind after a fault counts with its own last model, and does not hold the others back. */
 struct model_spread model_spread_of_replicas(const struct outside *outside, const struct fltrain_shared *shared);
 
 struct evaluation evaluation_of(const struct fltrain_shared *shared, struct version version);

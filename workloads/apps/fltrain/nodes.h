@@ -10,6 +10,7 @@
 #include "items/detection_statistics.h"
 #include "results/kpi.h"
 #include "workloads/adversary.h"
+#include "workloads/outside.h"
 
 /* The members about gradients belong to the seat with this number, and those about downloads to the validator. */
 struct fl_node {
@@ -26,6 +27,7 @@ struct fl_node {
 	uint32_t n_scored;       /* of them, as a member of the committee; its ballot follows the bits */
 	uint32_t n_lacking;      /* blobs that it must get from other validators */
 	uint32_t n_closed;       /* rounds closed at its validator */
+	sim_time usual_lag_ns;   /* the longest that it closed one after the majority, before the first fault */
 	const struct gradient *counted; /* a sampled client's latest gradient; NULL: none */
 	uint32_t n_computed, n_fetched; /* started computations and downloads; events of earlier ones are ignored */
 	uint32_t n_attesting;           /* its attestations that its own validator has not executed */
@@ -42,7 +44,9 @@ struct fl_node {
 struct fl_round {
 	struct log_place place;
 	sim_time opened, gathered, closed; /* at the first validator; SIM_NEVER: not yet */
-	struct range_report *unheard;      /* by seat, while the round awaits gradient_range_settled; otherwise NULL */
+	sim_time closed_by_most;           /* at a majority of the validators; SIM_NEVER: not yet */
+	uint32_t n_closers;
+	struct range_report *unheard; /* by seat, while the round awaits gradient_range_settled; otherwise NULL */
 };
 
 /* Requests to start the session or to change its phase: session_requests.c. */
@@ -64,7 +68,8 @@ struct fl_nodes {
 	struct sampled_clients *clients; /* sampled_clients.h; NULL: the validators train */
 	struct fl_round *rounds;
 	size_t n_rounds, rounds_capacity;
-	uint32_t n_settled; /* items below it are settled */
+	uint32_t n_settled;     /* items below it are settled */
+	struct later_look look; /* at the next of them: stand_ins.h */
 	struct store store;
 	/* held_numbers.h: the memory of gradients, those that are in use, and the oldest round at the last release. */
 	struct recycling *gradients, *numbers, *told_numbers;

@@ -1,9 +1,9 @@
 /* The rounds of a training as the run's items, and what is measured when a round closes. */
 #include "gradient_alarms.h"
-#include "model_spread.h"
 #include "node_jobs.h"
 #include "parallel_sessions.h"
 #include "sampled_clients.h"
+#include "stand_ins.h"
 
 #include "sim/real.h"
 #include "workloads/outside.h"
@@ -14,7 +14,7 @@ void round_items_open(struct outside *outside, struct fl_nodes *training, uint32
 		training->rounds = arena_grow(outside_arena(outside), training->rounds, sizeof(*training->rounds),
 			training->n_rounds, training->n_rounds + 1, &training->rounds_capacity);
 		training->rounds[training->n_rounds++] = (struct fl_round){
-			.opened = outside_now(outside), .gathered = SIM_NEVER, .closed = SIM_NEVER};
+			.opened = outside_now(outside), .gathered = SIM_NEVER, .closed = SIM_NEVER, .closed_by_most = SIM_NEVER};
 		training->requests.n_repeated = 0;
 		outside_item(outside, outside_answerer(outside, (uint32_t)(training->n_rounds - 1)));
 	}
@@ -39,27 +39,6 @@ static double value_of(const struct version *version)
 static double fingerprint(const struct version *version)
 {
 	return version != NULL && version->stepped ? (double)(version->weights_digest >> 11) : real_nan();
-}
-
-/* A validator that is cut off or far behind would hold up the answers to all later rounds, and the training would seem to
- * halt. The next honest validator that has closed the round therefore answers for it. */
-static uint32_t stand_in_for(
-	const struct outside *outside, const struct fl_nodes *training, uint32_t client, uint32_t round)
-{
-	if (outside->replicas_differ || training->rounds[round].closed == SIM_NEVER ||
-		version_of_round(outside, client, round) != NULL) {
-		return client;
-	}
-	const uint32_t n = training->shared->n_validators, own = session_of(outside, client)->version->number;
-	const bool is_out = outside->ops->is_out(outside, client);
-	for (uint32_t i = 1; i < n && (is_out || own + USUAL_LAG_ROUNDS < training->n_rounds); i++) {
-		const uint32_t other = (client + i) % n, number = session_of(outside, other)->version->number;
-		if (number > round && (is_out || number > own + USUAL_LAG_ROUNDS) && outside_serves(outside, other) &&
-			!outside_lies(outside, other)) {
-			return other;
-		}
-	}
-	return client;
 }
 
 void round_items_settle(struct outside *outside, struct fl_nodes *training)
@@ -142,6 +121,7 @@ void round_items_see(struct outside *outside, struct fl_nodes *training, uint32_
 			gradient_range_closed(outside, training, version_of_round(outside, node, own->n_closed));
 			cohort_closed(outside, training, version_of_round(outside, node, own->n_closed));
 		}
+		stand_ins_see(outside, training, node, own->n_closed);
 		outside_came_to(outside, node, own->n_closed, fingerprint(version_of_round(outside, node, own->n_closed)));
 	}
 	if (session->phase == PHASE_TRAINING) {

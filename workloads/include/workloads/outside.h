@@ -9,6 +9,13 @@
 #include "results/acted_keys.h"
 #include "workloads/app.h"
 
+/* A measurement at a later time. Unlike a timer, it does not count among the run's events. */
+struct later_look {
+	sim_time at;
+	void (*take)(struct outside *outside);
+	struct outside *outside;
+};
+
 struct outside_ops {
 	const void *(*replica)(const struct outside *outside, uint32_t validator);
 	bool (*alive)(const struct outside *outside, uint32_t validator);
@@ -62,6 +69,9 @@ struct outside_ops {
 	bool (*ever_lies)(const struct outside *outside, uint32_t validator);
 	/* Is the validator down, suspended, or cut off from most others? Only measurements may ask. */
 	bool (*is_out)(const struct outside *outside, uint32_t validator);
+	/* Has a fault, or an attack on the protocol, acted so far? Only measurements may ask. */
+	bool (*is_disturbed)(const struct outside *outside);
+	void (*look_later)(struct later_look *look); /* which must last as long as the run */
 };
 
 /* For a workload that reuses large data before the run discards their commands (lab/retention.h). */
@@ -115,7 +125,8 @@ struct outside {
 	struct exchange_port *exchange;
 	/* What all applications of a run tell the laboratory; NULL: it is not recorded. */
 	struct run_findings *findings;
-	struct worst_case *worst; /* workloads/worst_case.h; NULL: the worst errors are not measured */
+	struct worst_case *worst;  /* workloads/worst_case.h; NULL: the worst errors are not measured */
+	sim_time longest_delay_ns; /* the 99.9 % delay of the slowest link, without faults */
 };
 
 /* Records that the limit which these keys set has bound in the run. `deed` and `share` are as in results/acted_keys.h. The
