@@ -101,7 +101,7 @@ static struct journal *open_beside(
 static int64_t copy_runs(struct extension *earlier, struct journal *journal, struct results_error *error)
 {
 	if (extension_fit(earlier)->n_fitting > 0) {
-		module_notes_keep(extension_fit(earlier)->header);
+		module_notes_adopt(extension_fit(earlier)->header);
 	}
 	return extension_copy(earlier, journal, error);
 }

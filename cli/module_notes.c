@@ -21,7 +21,7 @@ static struct watched {
 	const struct synod_module *module;
 	uint64_t variables; /* their digest after loading */
 	bool calls_generator;
-	bool has_changed_in_worker;
+	bool has_changed_elsewhere; /* in the process of a worker, or of an earlier result */
 } watched[MODULES_MAX];
 static size_t n_watched;
 static struct note_list kept; /* from loading, and from results */
@@ -44,7 +44,7 @@ static void warn(const struct note_record *note)
 static void warn_of_variables(void)
 {
 	for (size_t i = 0; i < n_watched; i++) {
-		if (watched[i].has_changed_in_worker || has_changed(&watched[i])) {
+		if (watched[i].has_changed_elsewhere || has_changed(&watched[i])) {
 			const struct note_record note = note_on_variables(&watched[i]);
 			warn(&note);
 		}
@@ -110,8 +110,18 @@ uint64_t modules_changed(void)
 void module_notes_hear(uint64_t changed_modules)
 {
 	for (size_t i = 0; i < n_watched; i++) {
-		watched[i].has_changed_in_worker |= (changed_modules >> i & 1) != 0;
+		watched[i].has_changed_elsewhere |= (changed_modules >> i & 1) != 0;
 	}
+}
+
+bool modules_keep_state_elsewhere(void)
+{
+	for (size_t i = 0; i < n_watched; i++) {
+		if (watched[i].has_changed_elsewhere) {
+			return true;
+		}
+	}
+	return false;
 }
 
 static void copy_notes(const struct note_list *from, struct note_list *to)
@@ -131,11 +141,19 @@ void module_notes_keep(const struct results_header *header)
 	note_list_finish(&stored);
 }
 
+void module_notes_adopt(const struct results_header *header)
+{
+	module_notes_keep(header);
+	for (size_t i = 0; i < n_watched && header->notes != NULL; i++) {
+		watched[i].has_changed_elsewhere |= strstr(header->notes, note_on_variables(&watched[i]).text) != NULL;
+	}
+}
+
 void module_notes_add(struct note_list *notes)
 {
 	copy_notes(&kept, notes);
 	for (size_t i = 0; i < n_watched; i++) {
-		if (watched[i].has_changed_in_worker || has_changed(&watched[i])) {
+		if (watched[i].has_changed_elsewhere || has_changed(&watched[i])) {
 			note_list_put(notes, note_on_variables(&watched[i]));
 		}
 	}
@@ -157,9 +175,9 @@ static void check_kpis(const struct kpi_list *list, const struct scenario *point
 	if (module_with(PHRASE("%s %s", registry->sort, plugin->name)) == NULL) {
 		return;
 	}
-	const char *hidden;
-	for (size_t i = 0; (hidden = kpi_hidden(list, point, registry, i)) != NULL; i++) {
-		note_list_put(notes, NOTE_ON(hidden, "module-kpi", hidden, plugin->name));
+	struct hidden_kpi hidden;
+	for (size_t i = 0; (hidden = kpi_hidden(list, point, registry, i)).name != NULL; i++) {
+		note_list_put(notes, NOTE_ON(hidden.name, "module-kpi", hidden.name, hidden.plugin));
 	}
 }
 

@@ -21,9 +21,13 @@ bool modules_keep_state(void);
 uint64_t modules_changed(void);
 /* Takes over such bits from the workers of a sweep under MPI, which have loaded the same modules. */
 void module_notes_hear(uint64_t changed_modules);
+/* Has a module changed a variable in another process, whose runs this one has taken? */
+bool modules_keep_state_elsewhere(void);
 
 /* Takes over the notes on modules that a result has stored, since its runs took place in another process. */
 void module_notes_keep(const struct results_header *header);
+/* The same for runs that take the place of new ones. The warning on variables is then printed as after new runs. */
+void module_notes_adopt(const struct results_header *header);
 
 /* Adds the notes on the modules themselves. No run may be under way. */
 void module_notes_add(struct note_list *notes);

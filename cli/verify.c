@@ -184,6 +184,9 @@ static struct results_file *repeat(const struct verification *job, struct chosen
 {
 	char output[REPETITION_PATH];
 	snprintf(output, sizeof(output), "%s/%s.h5", job->folder, is_second ? "second" : "again");
+	if (is_second) {
+		unlink(output); /* a finished file would not be simulated again */
+	}
 	*status = run_file(&(struct run_file){.scenario = job->path,
 		.output = output,
 		.shard = runs.n > 0 ? NULL : results_header(job->results)->shard,
@@ -212,18 +215,23 @@ static bool has_started_programs(struct results_file *repeated)
 
 /* A program or module that is not deterministic explains any difference, so the first differing run is repeated once more.
  * A module that keeps state between runs gives the same wrong numbers in each new process, so all runs are then repeated
- * in this one. */
+ * in this one. Under MPI, that could take very long, and this process has executed no run yet, so it repeats one run twice. */
 static enum determinism test_determinism(const struct verification *job, const struct diff *first)
 {
 	struct results_file *repeated = first->sides[1].file;
 	const bool differs = first->n_differing > 0, repeats_all = modules_keep_state();
 	const bool runs_other_code = modules_text() != NULL || has_started_programs(repeated);
-	if (job->has_crashed || !(repeats_all || (differs && runs_other_code))) {
+	const bool repeats_twice = !repeats_all && modules_keep_state_elsewhere();
+	if (job->has_crashed || !(repeats_all || repeats_twice || (differs && runs_other_code))) {
 		return DETERMINISM_UNTESTED;
 	}
 	assert(!differs || first->n_tables > 0);
-	int64_t run = differs ? first->tables[0].runs[1] : 0;
+	const int64_t first_chosen = job->chosen.n > 0 ? job->chosen.numbers[0] : 0;
+	int64_t run = differs ? first->tables[0].runs[1] : first_chosen;
 	int status;
+	if (repeats_twice) {
+		results_close(repeat(job, (struct chosen_runs){&run, 1}, true, &status));
+	}
 	programs_end_idle(); /* a process may draw its random numbers only once */
 	struct results_file *second = repeat(job, repeats_all ? job->chosen : (struct chosen_runs){&run, 1}, true, &status);
 	struct diff_rules rules = job->rules;

@@ -393,6 +393,22 @@ TEST(a_copy_is_told_of_older_defaults_and_cites_its_original)
 		0, "{ongaro2014,");
 }
 
+/* The workload `kv` has a count `retries`, and `requests` has none. */
+TEST(a_count_of_a_variant_is_not_mistaken_for_another)
+{
+	expect(
+		PRINTED(
+			"new eager --kind protocol --like raft") "sed -i 's/\"membership_given_up\"/\"retries\"/' eager/raft_kpis.c && "
+													 "eval \"${run%% &&*} -O0\"",
+		0, NULL);
+	expect("$INSTALLED run eager.yaml -q --module eager.so --set replications=1 --set workload.kind=kv", 0,
+		"the results lack the KPI `retries` of `kv`");
+	expect("! $INSTALLED run eager.yaml -q --module eager.so -o eager.h5 2>&1 | grep 'lack the KPI'", 0, NULL);
+	expect("$INSTALLED stats eager.h5 --kpi retries --by protocol --against raft --words", 0,
+		"Runs that do not measure this count have the value 0 (raft).");
+	expect("! $INSTALLED stats eager.h5 --kpi elections --by protocol 2>&1 | grep 'do not measure'", 0, NULL);
+}
+
 /* An attack that does BODY, and then sends 1000 as the first number. */
 static void write_crafting(void)
 {
@@ -419,6 +435,9 @@ TEST(state_between_runs_gets_a_warning)
 	expect(SLIP("static int n; if (++n <= 10) return") RUN_SLIP, 0,
 		"warning: the module `slip` has changed a global or static variable");
 	expect("$INSTALLED show slip.h5 --summary --module slip.so", 0, "note: the module `slip` has changed a global");
+	expect("$INSTALLED run slip.yaml -q --module slip.so -o slip.h5", 0, "warning: the module `slip` has changed");
+	expect("$INSTALLED run slip.yaml -q --module slip.so --reuse slip.h5 -o reused.h5", 0,
+		"warning: the module `slip` has changed");
 	expect(VERIFY_SLIP, 1, "slip.h5: not reproduced, since its numbers depend on the runs before them");
 	expect(SLIP("if (rand() % 2) return") RUN_SLIP, 0, "warning: the module `slip` calls `rand`");
 	expect(VERIFY_SLIP, 1, "a module or program is not deterministic");
@@ -477,6 +496,8 @@ TEST(a_kpi_whose_name_is_taken_is_named)
 		"SYNOD_MODULE(.name = \"clash\", .workloads = {&own});\n");
 	write_file("clash.yaml", "{validators: 4, protocol: pbft, workload: own, stop: {items: 2}}\n");
 	expect(WITH_KPI("COUNT", "elections"), 0, "the results lack the KPI `elections` of `own`");
+	expect(WITH_KPI("COUNT", "digest") "-o digest.h5", 0, "the results lack the KPI `digest` of `own`");
+	expect(WITH_KPI("VALUE", "point") "-o point.h5", 0, "the results lack the KPI `point` of `own`");
 	expect(WITH_KPI("TIME", "elections"), 0, "the results lack the KPI `elections` of `own`");
 	expect(WITH_KPI("VALUE", "fast_commits"), 0, "the results lack the KPI `fast_commits` of `own`");
 	expect(WITH_KPI("VALUE", "membership_given_up") "--kpi membership_given_up --json | grep '\"mean\": 0'", 0,
@@ -586,12 +607,13 @@ TEST(ranks_load_them_too)
 		0, NULL);
 	/* Only the second module changes a variable, and it does so in the sweep's only run. */
 	write_crafting();
-	expect(SLIP("static volatile int n; n++") ON_TWO_RANKS
+	expect(SLIP("static int n; if (++n <= 10) return") ON_TWO_RANKS
 		"$INSTALLED run slip.yaml -q --set replications=1 --module all.so --module slip.so -o ranks.h5",
 		0, "warning: the module `slip` has changed a global or static variable");
 	expect("$INSTALLED run slip.yaml -q --set replications=1 --module all.so --module slip.so -o threads.h5 && "
 		   "cmp ranks.h5 threads.h5",
 		0, NULL);
+	expect(ON_TWO_RANKS "$INSTALLED verify ranks.h5 --module all.so --module slip.so", 1, "ranks.h5: not reproduced");
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);

@@ -1,4 +1,4 @@
-/* KPIs of modules that get no column, since another KPI has their name. */
+/* KPIs of plugins that get no column, since another KPI has their name. */
 #ifndef LAB_HIDDEN_KPIS_H
 #define LAB_HIDDEN_KPIS_H
 
@@ -6,9 +6,14 @@
 
 struct registry;
 
-/* The name of such a KPI of the point's protocol or workload, as `registry` says, after `n_skipped` others; NULL: there are no
- * more. A name is taken by the laboratory, by a KPI of another sort, or for a workload by the protocol. */
-const char *kpi_hidden(
+struct hidden_kpi {
+	const char *name;   /* NULL: there are no more */
+	const char *plugin; /* that loses it */
+};
+
+/* A KPI that the point's protocol or workload, as `registry` says, loses or takes from another plugin, after `n_skipped` others.
+ * A name is taken by the laboratory, by a KPI of another sort, or by the first of protocol, workload and rewards that has it. */
+struct hidden_kpi kpi_hidden(
 	const struct kpi_list *list, const struct scenario *scenario, const struct registry *registry, size_t n_skipped);
 
 #endif
