@@ -9,7 +9,7 @@
 #   with sealed reports: --set workload.reports=sealed --set replications=8
 #
 # Searches, with the options of `synod explore`:
-#   three validators: --worst profit_of_attackers --liars 3 --runs 400
+#   three validators: --worst profit_of_attackers --liars 3 --runs 1600
 title: What attackers earn
 seed: 34
 replications: 24

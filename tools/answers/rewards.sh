@@ -47,7 +47,7 @@ None of the three tried: \`proportional\` pays by a contribution score, \`hybrid
 | copy |$(all "$copy_14")
 | best deviation found | $(most proportional) | $(most hybrid) | $(most "{") |
 
-The best deviation is $(at "three validators" attack proportional) under \`proportional\`, $(at "three validators" attack hybrid) under \`hybrid\`, and $(at "three validators" attack "{") under exclusion. A leader that censors the others keeps them from being paid.
+The best deviation is $(at "three validators" attack proportional) under \`proportional\`, $(at "three validators" attack hybrid) under \`hybrid\`, and $(at "three validators" attack "{") under exclusion. These profits are lower bounds, since the search can miss a better deviation.
 
 Excluding outliers punishes large shifts most, but by chance also punishes $(mean 14-rewards honest_punished "" rewards "$exclude" "attacks=$honest_14") of seven honest validators. It is unreliable $(ends "$far"), where large shifts earn $(at "$far" excluded "$lie_14"). Copies and small shifts stop paying $(ends "$sealed") (commit-reveal): under exclusion, a copy then earns $(at "$sealed" excluded "$copy_14"), and a small shift $(at "$sealed" excluded "$small_14") (question 25).
 
