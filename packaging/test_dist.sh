@@ -35,6 +35,14 @@ new_home() {
 	chown -R 1000:1000 "$1/home/user"
 }
 
+# The system has no checkout, so the copy comes from the package. It has no compiler either, so this machine's reads its headers.
+use_copy() {
+	prefix=$(as_user "$1" 'synod new copy --kind protocol --like raft >&2; dirname "$(command -v synod)"')/.. &&
+		flags=$(PKG_CONFIG_PATH=$1$prefix/share/pkgconfig pkg-config --cflags synod) &&
+		(cd "$1/home/user" && eval "cc -Werror -shared -fPIC $flags copy/*.c -o copy.so") &&
+		as_user "$1" 'synod run copy.yaml --module copy.so'
+}
+
 use_program() {
 	check "$1: a scenario runs" as_user "$2" 'synod run sensors -o sensors.h5'
 	check "$1: figures in SVG, PNG and PDF" as_user "$2" 'for format in svg png pdf; do
@@ -45,6 +53,7 @@ use_program() {
 	check "$1: the manual, licences and headers" as_user "$2" 'cd "$(dirname "$(command -v synod)")/.."
 		ls share/doc/synod/docs/guide/tutorial.md share/doc/synod/licences/gsl.txt include/synod/synod/protocol.h
 		ls share/doc/synod/protocols/streamlet.c; ! grep /usr/local share/pkgconfig/synod.pc'
+	check "$1: a copy of Raft compiles and runs" use_copy "$2"
 	check "$1: a link to gnuplot" as_user "$2" 'ln -s "$(dirname "$(command -v synod)")/../lib/synod/gnuplot"; ./gnuplot --version'
 }
 
