@@ -62,11 +62,11 @@ def main(n="200", first="0"):
             ratios.append((to_crash, to_round))
             if not (to_crash <= BOUND and to_round <= BOUND and runs[i]["unanswered"] == 0):
                 n_broken += 1
-                print(f"case {case}: {to_crash:.2f} times the outage of a crash, {to_round:.2f} times the longest round: "
-                      f"{json.dumps(scenario | {'faults': [cut]})}", flush=True)
+                print(f"case {case}: {to_crash:.2f} times the outage of a crash, {to_round:.2f} times the longest "
+                      f"round: {json.dumps(scenario | {'faults': [cut]})}", flush=True)
     to_crash, to_round = map(max, zip(*ratios))
-    print(f"{n_broken} of {len(ratios)} cuts break the law. The outage is at most {to_crash:.2f} times that of a crash, "
-          f"and {to_round:.2f} times the longest round.")
+    print(f"{n_broken} of {len(ratios)} cuts break the law. The outage is at most {to_crash:.2f} times that of a "
+          f"crash, and {to_round:.2f} times the longest round.")
     return n_broken > 0
 
 
