@@ -46,8 +46,9 @@ bool samples_draw(const struct training *training, struct dataset *sample, struc
 /* Up to `predictor.train` clean training rows of a table that the validator was not dealt. False: there are none. If
  * validators draw their rows with replacement, these are another draw. */
 bool samples_unseen(const struct training *training, struct dataset *unseen, struct arena *arena);
-/* Divides a sample: every fifth row is set aside. */
-void samples_split(const struct dataset *sample, struct dataset *most, struct dataset *aside, struct arena *arena);
+/* Divides a sample: a fifth of its rows is set aside. */
+void samples_split(const struct training *training, const struct dataset *sample, struct dataset *most,
+	struct dataset *aside, struct arena *arena);
 /* Writes the drift of each feature to by[0..n_features). False: there is no drift. */
 bool drift_by(const struct predictor_common *common, const struct items_app *workload, sim_time at_ns, double *by);
 

@@ -62,6 +62,7 @@ struct predictor_common {
 	sim_time retrain_ns;         /* 0, SIM_NEVER: never */
 	struct time_list retrain_at; /* instead: at these times */
 	sim_time cost_ns;            /* of one prediction, at the validator's processor */
+	bool deals_in_turn;          /* the rule of results from before 1.3: row i of a table goes to validator i mod n */
 };
 
 enum shards {
