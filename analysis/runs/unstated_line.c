@@ -8,7 +8,7 @@
 
 #define KEYS_MAX 32
 #define VALUES_MAX 3 /* of one key; dots stand for further ones */
-#define WORDS_BYTES 80
+#define WORDS_BYTES 120
 
 struct unstated_key {
 	char name[WORDS_BYTES], values[VALUES_MAX + 1][WORDS_BYTES];
@@ -44,7 +44,7 @@ char *unstated_line(const struct frame *frame, const bool *omitted, bool with_ba
 		const char *entry = frame_setting(frame, row, "summary.unstated");
 		char name[WORDS_BYTES], value[WORDS_BYTES];
 		for (const char *end; (end = strchr(entry, ';')) != NULL; entry = end + 1) {
-			if (sscanf(entry, "%79[^=]=%79[^;]", name, value) == 2) {
+			if (sscanf(entry, "%119[^=]=%119[^;]", name, value) == 2) {
 				add_value(keys, name, value);
 			}
 		}

@@ -25,3 +25,49 @@ TEST(a_new_study_shuffles_all_but_time_series)
 		   "$SYNOD new weeks --data weeks.csv --target y && grep 'shuffle: off' weeks.yaml",
 		0, "since `Week` seems to be a time");
 }
+
+#define PARCELS "validators: 4\nprotocol: central\nstop: {items: 1000}\n"
+#define EXACT PARCELS "workload: {kind: dimweight, quorum: n, volumetric: off, sensor_sd: 0, density_sd: 0}\n"
+#define BETWEEN(low, high) " | awk '{ print ($1 > " #low " && $1 < " #high ") }'"
+
+TEST(without_the_formula_the_model_makes_every_prediction)
+{
+	write_file("t.yaml", EXACT);
+	prints(KPI_OF("mae", ""), "0");
+	/* The formula does not read the density, and hides this drift for most parcels. */
+	write_file(
+		"t.yaml", EXACT "predictor: {kind: linear, drift: {kind: jump, feature: ln_density, size: -9, from: 1 ns}}\n");
+	prints(KPI_OF("corruption_rate", "") BETWEEN(0.998, 1.1), "1");
+	prints(KPI_OF("corruption_rate", "--set workload.volumetric=on") BETWEEN(0.2, 0.3), "1");
+	expect("$SYNOD check t.yaml --set predictor.drift.from=0s", 0, "has no effect on them");
+}
+
+/* By the normal distribution, a factor exp(0.2 N) lies outside [0.9, 1.1] with the probability 0.616. */
+TEST(no_model_predicts_the_unexplained_factor)
+{
+	write_file("t.yaml", EXACT "record: [observations]\n");
+	expect(
+		"for sd in 0 0.2; do $SYNOD run t.yaml -q --set workload.unexplained_sd=$sd -o $sd.h5 && "
+		"$SYNOD show $sd.h5 --csv --table observations | rev | cut -d, -f1-4 | rev >$sd.csv; done; cmp 0.csv 0.2.csv && head -1 0.csv",
+		0, "ln_length,ln_width,ln_height,ln_density");
+	prints(KPI_OF("corruption_rate", "--set workload.unexplained_sd=0.2") BETWEEN(0.57, 0.66), "1");
+	write_file(
+		"t.yaml", EXACT "attacks: [{kind: backdoor, count: 1, feature: ln_height, share: 0, trigger_rate: 1}]\n");
+	prints(KPI_OF("corruption_rate", "--set workload.unexplained_sd=0.2") BETWEEN(0.57, 0.66), "1");
+}
+
+TEST(the_legend_names_the_assumptions_of_parcels)
+{
+	write_file("t.yaml", PARCELS "workload: dimweight\n");
+	expect("$SYNOD run t.yaml 2>&1 | grep volumetric", 1, NULL);
+	expect("$SYNOD run t.yaml --set predictor=ridge", 0, "`workload.volumetric`");
+	expect("$SYNOD run t.yaml --set 'attacks=[{kind: label-flip, count: 1}]' --set aggregator=inverse-variance 2>&1 | "
+		   "tr '\\n' ' ' | grep '`confidence`.*`workload.volumetric`'",
+		0, NULL);
+	expect(
+		"(echo length,width,height,weight; seq 40 | awk '{ print $1 + 9 \",\" $1 % 7 + 9 \",\" $1 % 5 + 9 \",\" $1 % 3 + 1 }') >p.csv; "
+		"$SYNOD run t.yaml --set workload.data=p.csv",
+		0, "`workload.density_sd`");
+	expect("$SYNOD check t.yaml --set workload.data=p.csv --set workload.unexplained_sd=0.1", 2,
+		"would change the true weights");
+}
