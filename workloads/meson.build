@@ -168,6 +168,7 @@ workloads_sources = files(
   'predictors/oracle.c',
   'predictors/validator_model.c',
   'predictors/ridge.c',
+  'predictors/train_once.c',
   'predictors/training_sampling.c',
   'predictors/trees.c',
   'predictors/xgboost_ubjson.c',
