@@ -6,6 +6,7 @@
                                   prints the files that ninja must build for these test programs
     meson_tests.py counts BUILD   prints how many tests of the last run passed, failed and were skipped,
                                   and on stderr the reason of each skip
+    meson_tests.py slowest BUILD  prints the ten slowest test programs of the last run
 
 In the gate (GATE=on), a skipped test counts as failed unless tests/skips.txt lists it.
 """
@@ -14,6 +15,7 @@ import os
 import re
 import sys
 from pathlib import Path
+from typing import Any
 
 SKIPS = Path(__file__).resolve().parent.parent / "tests" / "skips.txt"
 
@@ -49,13 +51,22 @@ def stated_reason(output: str, test: str) -> str:
     return f"It needs {said[1]}." if said else "Its source has the reason."
 
 
+def last_runs(build: Path) -> list[dict[str, Any]]:
+    log = build / "meson-logs" / "testlog.json"
+    runs = [json.loads(line) for line in log.read_text().splitlines()] if log.exists() else []
+    return [{**run, "name": re.split("[ :]", run["name"])[-1]} for run in runs]  # without the suites and the project
+
+
+def slowest(build: Path) -> list[str]:
+    runs = sorted(last_runs(build), key=lambda run: -run["duration"])
+    return [f"{run['name']} {run['duration']:.0f} s" for run in runs[:10]]
+
+
 def counts(build: Path) -> tuple[int, int, int]:
     intended = intended_skips(build)
     n_passed = n_failed = n_skipped = 0
-    log = build / "meson-logs" / "testlog.json"
-    for line in log.read_text().splitlines() if log.exists() else []:
-        run = json.loads(line)
-        program = re.split("[ :]", run["name"])[-1]  # Meson puts the suites and the project in front
+    for run in last_runs(build):
+        program = run["name"]
         output = run.get("stdout", "") + "\n" + run.get("stderr", "")
         n_passed += total(r"^\[  PASSED  \] (\d+) test\(s\)\.$", output)
         n_failed_here = total(r"^\[  FAILED  \].* (\d+) test\(s\), listed below:$", output)
@@ -81,5 +92,7 @@ if __name__ == "__main__":
         print(*names(Path(sys.argv[2])), sep="\n")
     elif sys.argv[1] == "targets":
         print(*targets(Path(sys.argv[2]), sys.argv[3:]), sep="\n")
+    elif sys.argv[1] == "slowest":
+        print("dev: the slowest were", ", ".join(slowest(Path(sys.argv[2]))))
     else:
         print(*counts(Path(sys.argv[2])))

@@ -15,13 +15,12 @@ static void expect_of(const char *name, const char *commands)
 {
 	char command[2000];
 	snprintf(command, sizeof(command),
-		"name=%s; scenario=$SOURCE/scenarios/$name.yaml; all=$SOURCE/tests/reference/$name.csv; first=$SHIPPED/$name.h5; %s",
+		"name=%s; scenario=$SOURCE/scenarios/$name.yaml; all=$SOURCE/tests/reference/$name.csv; first=first.h5; %s",
 		name, commands);
 	expect(command, 0, NULL);
 }
 
-/* Replication 0 of a point is the same run whatever the number of replications. `./dev check` compares the result
- * files that stay in $SHIPPED with those of clang's program, which has fused multiply-add. */
+/* Replication 0 of a point is the same run whatever the number of replications. */
 static void expect_first_replications(const char *name)
 {
 	expect_of(name,
@@ -41,7 +40,6 @@ static void expect_all_replications(const char *name)
 TEST(shipped_scenarios_have_their_digests)
 {
 	print_message(mask_works() ? "" : "this processor has no fused multiply-add to mask\n");
-	expect("mkdir -p $SHIPPED", 0, NULL);
 	char pattern[4096];
 	snprintf(pattern, sizeof(pattern), "%s/scenarios/*.yaml", getenv("SOURCE"));
 	glob_t found;
