@@ -13,3 +13,4 @@ test('tree/frozen', find_program('test_frozen.py'), args: meson.project_source_r
 test('tree/gate', find_program('test_gate.py'), args: meson.project_source_root(), suite: 'tree')
 test('tree/without_root', find_program('test_without_root.py'), args: meson.project_source_root(), suite: 'tree')
 test('tree/dev', find_program('test_dev.py'), args: meson.project_source_root(), suite: 'tree')
+test('tree/libm', find_program('test_libm.py'), args: [meson.project_source_root(), synod], suite: 'tree')
