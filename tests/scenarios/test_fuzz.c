@@ -3,10 +3,8 @@
 #include "fakes.h"
 
 #include <stdio.h>
-#include <time.h>
 
 #define TRIES 20000
-#define SECONDS 2
 
 static uint64_t random_state = 20240607;
 
@@ -67,11 +65,8 @@ TEST(test_mutations)
 	assert_non_null(text);
 	FILE *out = fopen("/dev/null", "w");
 	assert_non_null(out);
-	struct timespec start, now;
-	clock_gettime(CLOCK_MONOTONIC, &start);
-	now = start;
 	size_t n_right = 0, n_wrong = 0;
-	for (size_t i = 0; i < TRIES && now.tv_sec - start.tv_sec < SECONDS; i++) {
+	for (size_t i = 0; i < TRIES; i++) {
 		memcpy(text, example, n_example);
 		size_t n = n_example;
 		for (size_t k = below(6) + 1; k > 0; k--) {
@@ -88,7 +83,6 @@ TEST(test_mutations)
 		n_wrong += file == NULL;
 		scenario_close(file);
 		diagnostics_destroy(diagnostics);
-		clock_gettime(CLOCK_MONOTONIC, &now);
 	}
 	/* Neither all refused nor all taken: the changes reach past the first check. */
 	assert_true(n_right > 0 && n_wrong > 0);
