@@ -1,4 +1,5 @@
-/* reputation: the mean reputation of all workers over time, from the table of its changes. Each group has a curve. */
+/* reputation: the mean reputation of all workers over time, from the table of its changes. Each group has a curve.
+ * Without that table, series.c draws the reputations of a scorer. */
 #include "base/memory.h"
 #include "curves.h"
 
@@ -56,10 +57,11 @@ static enum figure_outcome draw_curves(struct curves *curves, double until_s, st
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
 	static const char *const columns[] = {"time_s", "account", "after"};
-	static const char absent[] = "the file has no table of reputations (scenario: `record: [reputation]`, in `jobs`)";
+	static const char absent[] = "the file has no reputations (scenario: `scorer: reputation` with `record: [series]`, "
+								 "or `record: [reputation]` in `jobs`)";
 	struct curves *curves = job->curves;
 	if (!curves_read(curves, "reputation", columns, 3, 3, error)) {
-		return job_refuse_table(error, absent);
+		return error->text[0] != '\0' ? FIGURE_FAILED : series_draw_reputations(job, absent, error);
 	}
 	double until_s = 0;
 	for (size_t i = 0; i < curves->n; i++) {
@@ -73,6 +75,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 
 const struct figure_kind figure_reputation = {
 	FIGURE("reputation", false),
-	.summary = "workers' mean reputation over time, a curve for each group, with 95 % bands",
-	.needs = "the table of changes of reputations",
+	.summary =
+		"mean reputation over time, of honest validators and of attackers or of the workers in `jobs`, a curve for each group, with 95 % bands",
+	.needs = "the table of series with the scorer `reputation`, or the table of changes of reputations",
 };
