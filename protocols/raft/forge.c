@@ -11,7 +11,7 @@ static enum message_role role(const struct message *message)
 	case RAFT_VOTE_ANSWER:
 	case RAFT_PRE_VOTE_ANSWER:
 		return ROLE_VOTE;
-	default:
+	default: /* A variant must list its new kinds above, or attacks such as `withhold` pass them by. */
 		return ROLE_OTHER;
 	}
 }
