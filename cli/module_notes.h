@@ -34,4 +34,6 @@ void module_notes_add(struct note_list *notes);
 /* Adds the notes on their plugins in this scenario. */
 void module_notes_add_for(const struct scenario_file *file, struct note_list *notes);
 
+bool module_has_protocol(const char *name);
+
 #endif

@@ -108,6 +108,8 @@ void attempt_run(
 		memcpy(attempt->reason, summary.verdict_reason, sizeof(attempt->reason));
 		attempt->events = summary.events;
 		attempt->simulated_s = kpi_of(&summary, "simulated_s");
+		attempt->has_changed_members = scenario_point(file, 0)->membership.plugin != NULL &&
+			kpi_of(&summary, "membership_changes") > 0;
 		leaves_behind = kpi_of(&summary, "validators_behind") > 0;
 	} else {
 		attempt->verdict = VERDICT_FAILED;

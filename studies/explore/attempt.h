@@ -13,7 +13,8 @@ struct attempt {
 	enum verdict verdict; /* VERDICTS: no part of the schedule fits the scenario */
 	bool at_known_limit;  /* it stalled, and the protocol declares that it may */
 	bool is_note;         /* it has left a validator behind, which the search allows; set by the search */
-	uint32_t failure;     /* tells the causes of `execution` apart in modules and programs; otherwise 0 */
+	bool has_changed_members;
+	uint32_t failure; /* tells the causes of `execution` apart in modules and programs; otherwise 0 */
 	char reason[256];
 	double simulated_s;
 	uint64_t events;

@@ -168,7 +168,7 @@ TEST(the_search_sends_the_messages_of_another_role)
 	expect("sed -i '13s/.*/assert(false)/' news.lua", 0, NULL);
 	expect("$SYNOD explore s.yaml --runs 1100 --first -j 1", 1, "kind: false-role");
 	expect("$SYNOD run s.yaml --set 'attacks=[{kind: false-role, nodes: [1], message: olds}]'", 2,
-		"must be a message of the script");
+		"must be a message of the protocol");
 }
 
 TEST(an_attacker_votes_for_its_imitated_proposal)
