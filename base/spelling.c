@@ -86,7 +86,7 @@ static int compare_entries(const void *a, const void *b)
 /* Orders the entries after a map's brace by their keys, with `kind` first. The text keeps its length. */
 static void sort_entries(char *inside)
 {
-	char *copy = memory_copy_text(inside);
+	char *copy = must(strndup(inside, entry_at(inside - 1).length));
 	struct entry entries[ENTRIES_MAX] = {entry_at(copy)};
 	const char *end = copy + entries[0].length;
 	size_t n = 1;
@@ -106,25 +106,27 @@ static void sort_entries(char *inside)
 	free(copy);
 }
 
-struct spelled value_spelled(const char *key, const char *value)
+char *value_spelled(const char *key, const char *value)
 {
-	struct spelled spelled;
-	char *out = spelled.text;
-	const size_t size = sizeof(spelled.text);
-	const bool is_free_text = strcmp(key, "case") == 0 || strpbrk(value, "\"'") != NULL;
-	out[0] = '\0';
-	for (size_t used = 0; *value != '\0' && used < size;) {
+	if (strcmp(key, "case") == 0 || strpbrk(value, "\"'") != NULL) {
+		return memory_copy_text(value);
+	}
+	char *spelled;
+	size_t n_bytes;
+	FILE *out = must(open_memstream(&spelled, &n_bytes));
+	while (*value != '\0') {
 		const size_t n_signs = strspn(value, "{}[]:, "), length = n_signs > 0 ? n_signs : strcspn(value, "{}[]:,");
 		char word[QUANTITY_BYTES];
 		snprintf(word, sizeof(word), "%.*s", (int)length, value);
-		if (!is_free_text && length < sizeof(word) && respell_quantity(word)) {
-			used += (size_t)snprintf(out + used, size - used, "%s", word);
+		if (length < sizeof(word) && respell_quantity(word)) {
+			fputs(word, out);
 		} else {
-			used += (size_t)snprintf(out + used, size - used, "%.*s", (int)length, value);
+			fwrite(value, 1, length, out);
 		}
 		value += length;
 	}
-	for (char *brace = strchr(out, '{'); brace != NULL && !is_free_text; brace = strchr(brace + 1, '{')) {
+	fclose(out);
+	for (char *brace = strchr(spelled, '{'); brace != NULL; brace = strchr(brace + 1, '{')) {
 		sort_entries(brace + 1);
 	}
 	return spelled;

@@ -6,6 +6,7 @@
 
 #include <inttypes.h>
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 static int find(const struct show_row *row, const char *column, enum column_type type)
@@ -67,16 +68,17 @@ void show_run(struct results_file *file, int64_t run, FILE *out)
 	for (int i = schema_find(row.schema, "seed") + 1; i > 0 && i < verdict; i++) {
 		const struct column *column = &row.schema->columns[i];
 		union cell cell = block_get(row.block, row.schema, row.row, (size_t)i);
-		struct spelled value;
+		char *value = NULL;
 		if (column->type == COLUMN_STRING) {
 			const char *label = settings_below(
 				results_settings(file), (size_t)row_int(&row, "point"), "label", column->name);
 			value = value_spelled(column->name, label[0] != '\0' ? label : cell.string);
-			cell.string = value.text;
+			cell.string = value;
 		}
 		fprintf(out, "%s ", key_spelled(column->name).text);
 		cell_print(out, column, cell, 6);
 		fprintf(out, ", ");
+		free(value);
 	}
 	fprintf(out, "seed %" PRId64 ")", row_int(&row, "seed"));
 }

@@ -1,9 +1,17 @@
 #include "results/names.h"
 
+#include "base/memory.h"
+#include "base/text_wrap.h"
+
 #include <assert.h>
-#include <stdbool.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+/* In characters. */
+#define HEAD 10       /* after a number */
+#define DESCRIBED 200 /* a sentence has a name of this length as a whole */
+#define CONTEXT 25    /* on both sides of a difference in a longer one */
 
 static bool continues_character(char c)
 {
@@ -40,7 +48,7 @@ static size_t alike(const char *a, const char *b)
 	return n;
 }
 
-void name_cut(char *out, size_t size, const char *const *names, size_t n, size_t i, size_t max_characters)
+static void cut(char *out, size_t size, const char *const *names, size_t n, size_t i, size_t max_characters)
 {
 	assert(max_characters >= 8);
 	const char *name = names[i];
@@ -65,4 +73,88 @@ void name_cut(char *out, size_t size, const char *const *names, size_t n, size_t
 	const char *head = character(name, n_head), *tail = character(name, start);
 	const char *end = character(name, to_end ? length : start + n_tail - 1);
 	snprintf(out, size, "%.*s…%.*s%s", (int)(head - name), name, (int)(end - tail), tail, to_end ? "" : "…");
+}
+
+static void number(char *out, size_t size, const char *name, size_t value)
+{
+	const char *kind = name + strspn(name, "[{");
+	name = strncmp(kind, "kind: ", strlen("kind: ")) == 0 ? kind + strlen("kind: ") : name;
+	size_t n = (size_t)(character(name, HEAD) - name);
+	n = strcspn(name, ", }") < n ? strcspn(name, ", }") : n;
+	snprintf(out, size, "(%zu) %.*s…", value, (int)n, name);
+}
+
+static bool has_namesake(const struct short_names *shortened, const char *const *names, size_t i)
+{
+	for (size_t k = 0; k < shortened->n; k++) {
+		if (strcmp(shortened->texts[k], shortened->texts[i]) == 0 && strcmp(names[k], names[i]) != 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+struct short_names names_shorten(const char *const *names, size_t n, struct name_room room)
+{
+	assert(room.n_characters >= 16 && room.n_bytes >= 64);
+	struct short_names shortened = {n, memory_zeroed(n, sizeof(char *)), memory_zeroed(n, sizeof(enum name_form))};
+	const size_t size = 4 * room.n_characters + 1;
+	for (size_t i = 0; i < n; i++) {
+		size_t width = room.n_characters;
+		shortened.texts[i] = memory_zeroed(size, 1);
+		do {
+			cut(shortened.texts[i], size, names, n, i, width--);
+		} while (strlen(shortened.texts[i]) > room.n_bytes);
+		shortened.forms[i] = strcmp(shortened.texts[i], names[i]) == 0 ? NAME_WHOLE : NAME_CUT;
+	}
+	bool needs_numbers = false;
+	for (size_t i = 0; i < n && !needs_numbers; i++) {
+		needs_numbers = shortened.forms[i] == NAME_CUT && has_namesake(&shortened, names, i);
+	}
+	for (size_t i = 0; i < n && needs_numbers; i++) {
+		if (shortened.forms[i] == NAME_CUT) {
+			shortened.forms[i] = NAME_NUMBERED;
+			number(shortened.texts[i], size, names[i], room.n_before + i + 1);
+		}
+	}
+	return shortened;
+}
+
+void short_names_finish(struct short_names *names)
+{
+	for (size_t i = 0; i < names->n; i++) {
+		free(names->texts[i]);
+	}
+	free(names->texts);
+	free(names->forms);
+	*names = (struct short_names){0};
+}
+
+void name_describe(const char *const *names, size_t n, size_t i, char *out, size_t size)
+{
+	const size_t length = count(names[i]);
+	bool *is_kept = memory_zeroed(length + CONTEXT + 1, sizeof(*is_kept));
+	memset(is_kept, true, length <= DESCRIBED ? length : CONTEXT);
+	for (size_t k = 0; k < n && length > DESCRIBED; k++) {
+		const size_t at = alike(names[i], names[k]), first = at > CONTEXT ? at - CONTEXT : 0;
+		memset(is_kept + first, true, k == i ? 0 : at + CONTEXT - first);
+	}
+	const char *text = names[i];
+	for (size_t at = 0; at < length; at++, text = character(text, 1)) {
+		if (is_kept[at]) {
+			text_append(out, size, "%.*s", (int)(character(text, 1) - text), text);
+		} else if (is_kept[at - 1]) {
+			text_append(out, size, "…");
+		}
+	}
+	free(is_kept);
+}
+
+void name_explain(const struct short_names *shortened, const char *const *names, size_t i, char *out, size_t size)
+{
+	if (shortened->forms[i] == NAME_NUMBERED) {
+		text_append(out, size, " %.*s is ", (int)strcspn(shortened->texts[i], " "), shortened->texts[i]);
+		name_describe(names, shortened->n, i, out, size);
+		text_append(out, size, ".");
+	}
 }

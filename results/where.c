@@ -142,11 +142,20 @@ static bool equal_without_blanks(const char *text, const char *value)
 	}
 }
 
+static bool are_spelled_alike(const char *text, const char *value)
+{
+	char *a = value_spelled("", text), *b = value_spelled("", value);
+	const bool are_alike = equal_without_blanks(a, b);
+	free(a);
+	free(b);
+	return are_alike;
+}
+
 bool text_reads(const char *text, const char *value)
 {
 	const bool has_spellings = isdigit((unsigned char)text[0]) || strchr(text, '{') != NULL;
 	return equal_without_blanks(text, value) || equal_without_blanks(text, value_shown("case", value)) ||
-		(has_spellings && equal_without_blanks(value_spelled("", text).text, value_spelled("", value).text));
+		(has_spellings && are_spelled_alike(text, value));
 }
 
 bool value_written(char out[VALUE_MAX], double number, const char *unit)

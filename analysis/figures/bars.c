@@ -80,7 +80,7 @@ static void name_row(const struct bars *bars, size_t row, char out[512])
 		text_append(
 			name, sizeof(name), "%s: %s", layout_x_label(bars->layout), axes[AXIS_X].names[row / rows_of_group(bars)]);
 	}
-	text_clean(out, 512, name, LABEL_CHARACTERS);
+	text_clean(out, 512, name, JOINED_CHARACTERS);
 }
 
 static bool has_room(const struct figures_request *request, const struct page *lying)
@@ -328,7 +328,7 @@ void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel)
 	const char *comma = "plot ";
 	for (size_t c = 0; c < n_colours; c++) {
 		for (size_t tint = 0; tint < axes[AXIS_TINT].n; tint++) {
-			char comment[512];
+			char comment[BLOCK_COMMENT_BYTES];
 			snprintf(comment, sizeof(comment),
 				"%s: %s %s %s: x, mean, low, high, replications, drawn low, drawn high, " TROUBLES_COLUMNS "%s",
 				bars->kpi->quantity.axis, axes[AXIS_PANEL].names[bars->panel],

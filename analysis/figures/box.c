@@ -105,7 +105,7 @@ static size_t write_boxes(
 	const struct axis *axes = boxes->layout.axes;
 	size_t first = 0, least = boxes->violins ? 1 : BOX_LEAST;
 	for (int outliers = 0; outliers < 2; outliers++) {
-		char comment[512];
+		char comment[BLOCK_COMMENT_BYTES];
 		snprintf(comment, sizeof(comment), "%s: %s %s: %s", boxes->kpi->quantity.axis, axes[AXIS_PANEL].names[panel],
 			only_x < SIZE_MAX ? axes[AXIS_X].names[only_x] : axes[AXIS_COLOUR].names[colour],
 			outliers ? "x, value" : "x, low, q1, median, q3, high, replications");

@@ -24,6 +24,7 @@ struct matrices {
 	struct name_index classes;
 	struct axis names;  /* of the classes, for both axes */
 	const char **whole; /* the same without an ellipsis */
+	struct short_names shortened;
 	struct layout layout;
 	struct shown_kpi *cells[CLASSES_SHOWN][CLASSES_SHOWN], *macro_f1;
 	double *fingerprints; /* by run: they differ if the matrices do */
@@ -54,19 +55,16 @@ static void find_classes(struct matrices *all, const struct frame *frame)
 		}
 	}
 	sort_stable(seen.names, seen.n, sizeof(*seen.names), classes_order);
-	all->names = (struct axis){.n = seen.n, .names = arena_array(&all->arena, char *, seen.n)};
 	const char **whole = all->whole = arena_array(&all->arena, const char *, seen.n);
 	for (size_t c = 0; c < seen.n; c++) {
 		const char *given = given_name(frame->given, seen.names[c]);
 		name_index_add(&all->classes, seen.names[c], &all->arena);
 		whole[c] = given != NULL ? given : seen.names[c];
 	}
-	for (size_t c = 0; c < seen.n && seen.n <= CLASSES_SHOWN; c++) {
-		char name[LABEL_MAX];
-		name_cut(name, sizeof(name), whole, seen.n, c, NAME_CHARACTERS);
-		all->names.names[c] = arena_alloc(&all->arena, LABEL_MAX);
-		text_clean(all->names.names[c], LABEL_MAX, name, NAME_CHARACTERS);
+	if (seen.n <= CLASSES_SHOWN) {
+		all->shortened = names_shorten(whole, seen.n, (struct name_room){NAME_CHARACTERS, LABEL_MAX});
 	}
+	all->names = (struct axis){.n = seen.n, .names = all->shortened.texts};
 }
 
 /* A run has no values for a true class that it lacks. */
@@ -163,6 +161,9 @@ static enum figure_outcome draw_page(struct matrices *all, const struct figure_j
 	snprintf(caption, sizeof(caption),
 		"Cells are shares of each true class (%%), so the diagonal has the recalls. They are %s %s.",
 		layout->replications.most > 1 ? "means over" : "from", replications_text(layout->replications, count));
+	for (size_t c = 0; c < all->shortened.n; c++) {
+		name_explain(&all->shortened, all->whole, c, caption, sizeof(caption));
+	}
 	layout_describe(layout, caption, sizeof(caption));
 	layout_describe_runs(layout, false, caption, sizeof(caption));
 	const struct page page = {.title = title,
@@ -204,6 +205,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		outcome = draw_page(&all, job, error);
 	}
 	layout_free(&all.layout);
+	short_names_finish(&all.shortened);
 	arena_finish(&all.arena);
 	return outcome;
 }

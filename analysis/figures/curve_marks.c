@@ -225,7 +225,7 @@ void curves_draw_panel(const struct curves *curves, const struct curves_drawing 
 	}
 	size_t first = plot->n_blocks;
 	for (size_t c = 0; c < colours->n; c++) {
-		char comment[512];
+		char comment[BLOCK_COMMENT_BYTES];
 		snprintf(comment, sizeof(comment), "%s: %s %s: %s, %s, low, high, replications, size, " TROUBLES_COLUMNS,
 			panel->y_label, axes[AXIS_PANEL].names[all->panel], colours->names[c], panel->x_label, panel->y_label);
 		plot_block(plot, comment);

@@ -102,7 +102,7 @@ static void assign_keys(struct curves *curves)
 	}
 	const double *sets[] = {
 		curves->looks->values, curves->kpis[1] != NULL ? curves->kpis[1]->values : curves->looks->values};
-	layout_init(layout, job->frame, sets, 2, job_kept_keys(job) | (curves->x >= 0 ? 1u << curves->x : 0));
+	layout_init(layout, job->frame, sets, 2, job_kept_keys(job) | (curves->x >= 0 ? UINT64_C(1) << curves->x : 0));
 	for (size_t row = 0; curves->left_out != NULL && row < job->frame->n_rows; row++) {
 		curves->n_left_out += curves->left_out[row];
 		layout->selected[row] &= !curves->left_out[row];
@@ -492,7 +492,7 @@ static void say_coinciding(struct curves *curves, const struct curves_drawing *d
 
 /* The notes of a single panel follow the names, for which `texts` has room. */
 static void fill_legend(
-	const struct curves *curves, const struct curves_drawing *drawing, char texts[][3 * LABEL_MAX], struct page *page)
+	const struct curves *curves, const struct curves_drawing *drawing, char texts[][5 * LABEL_MAX], struct page *page)
 {
 	const struct axis *colours = &curves->layout.axes[AXIS_COLOUR];
 	page->legend_heading = colours->heading;
@@ -504,7 +504,7 @@ static void fill_legend(
 		}
 		const bool has_number = note[0] != '\0' && strcmp(note, troubles_sign(&curve->troubles)) != 0;
 		bool both = has_number && colours->names[c][0] != '\0';
-		snprintf(texts[c], sizeof(texts[c]), "%.200s%s%s", colours->names[c], both ? ": " : "", note);
+		snprintf(texts[c], sizeof(texts[c]), "%s%s%s", colours->names[c], both ? ": " : "", note);
 		struct legend_item item = {LEGEND_LINE, colours->styles[c], texts[c]};
 		if (curve->every > 0) {
 			item = (struct legend_item){LEGEND_STROKE, plot_style(colours->styles[c]), texts[c]};
@@ -604,7 +604,7 @@ enum figure_outcome curves_draw(
 	for (size_t row = 0; row < n_rows; row++) {
 		page_fit_label(&page, drawing->panels[row].y_label);
 	}
-	char texts[LEGEND_MAX][3 * LABEL_MAX];
+	char texts[LEGEND_MAX][5 * LABEL_MAX];
 	double tics[TICS_MAX];
 	fill_legend(curves, drawing, texts, &page);
 	page.x_tics = tics;

@@ -26,6 +26,7 @@ struct axis {
 	size_t *rows;   /* a selected row of each */
 	/* The keys, "reports: ", if neither the names nor the title state one of them; otherwise "". */
 	char heading[LABEL_MAX];
+	bool ascends; /* its names are ascending numbers, of which a crowded axis may omit some */
 };
 
 enum axis_id { AXIS_X, AXIS_COLOUR, AXIS_TINT, AXIS_PANEL, AXIS_N };
@@ -44,7 +45,7 @@ const char *replications_text(struct replications all, char out[64]);
 struct layout {
 	const struct frame *frame;
 	bool *selected; /* the rows that the figure stands for */
-	uint32_t inert_keys;
+	uint64_t inert_keys;
 	bool unassigned[FACTORS_MAX]; /* factors with an effect that have no axis yet */
 	struct axis axes[AXIS_N];
 	struct pivot_request request; /* a cell for each place; set its options before measuring */
@@ -70,7 +71,7 @@ struct layout {
 /* Finds inert keys and aliases for n_sets arrays with a value for each row. Factors in the set of bits `keep` never count
  * as inert. The arrays must live as long as the layout. Assign the factors to axes afterwards, and call layout_finish. O(factors * rows log rows). */
 void layout_init(
-	struct layout *layout, const struct frame *frame, const double *const *sets, size_t n_sets, uint32_t keep);
+	struct layout *layout, const struct frame *frame, const double *const *sets, size_t n_sets, uint64_t keep);
 /* If the KPI is a latency, points with many unanswered items get no value, as in the table of `run`. Call it before layout_finish. */
 void layout_hide_latencies(struct layout *layout, const struct column *kpi);
 void layout_assign(struct layout *layout, enum axis_id axis, size_t factor);

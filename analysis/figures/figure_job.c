@@ -13,9 +13,9 @@
 #define COMBINATIONS_MAX 10000
 #define BARS_MAX 400 /* gnuplot needs minutes for thousands */
 
-uint32_t job_kept_keys(const struct figure_job *job)
+uint64_t job_kept_keys(const struct figure_job *job)
 {
-	return job->by >= 0 ? (uint32_t)1 << job->by : 0;
+	return job->by >= 0 ? (uint64_t)1 << job->by : 0;
 }
 
 enum figure_outcome job_refuse(struct results_error *error, const char *why)
@@ -229,7 +229,7 @@ bool job_colour_parts(const struct figure_job *job, const struct grouping *group
 			"the figure would have %zu groups, but %d is the maximum: use only some runs (--where KEY=VALUE)",
 			grouping->n_parts, LEGEND_MAX);
 	}
-	layout_init(layout, job->frame, &values, 1, UINT32_MAX);
+	layout_init(layout, job->frame, &values, 1, UINT64_MAX);
 	for (size_t f = 0, n_combinations = 1; f < job->frame->n_factors; f++) {
 		/* A few of the sampled keys tell the parts apart. */
 		if (layout->unassigned[f] && (grouping->key_bits >> f & 1) == 0 && n_combinations <= COMBINATIONS_MAX) {

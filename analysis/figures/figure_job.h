@@ -21,7 +21,7 @@ struct figure_job {
 };
 
 /* The bit of this factor, for layout_init. */
-uint32_t job_kept_keys(const struct figure_job *job);
+uint64_t job_kept_keys(const struct figure_job *job);
 
 /* Reports why there is nothing to show. */
 enum figure_outcome job_refuse(struct results_error *error, const char *why);

@@ -21,6 +21,8 @@
 #define NOTE_PT 7.0
 #define PAD_PT 6.0 /* around the page */
 #define LABEL_CHARACTERS 120
+#define JOINED_CHARACTERS 500 /* of the shortened names of several keys, which must not be cut again */
+#define BLOCK_COMMENT_BYTES 2048
 #define LEGEND_MAX 24
 #define TINTS_MAX 6
 #define OWN_ROWS_MAX 6   /* of panels with legends of their own */
@@ -112,8 +114,9 @@ struct plot {
 	double width, height, panel_width, left, step, top;
 	double panel_left, panel_top;     /* of the last panel */
 	double legend_left, legend_right; /* margins of the legend, beyond those of the page */
-	bool rotate;
-	char *const *tics; /* the long names along x if they fit, otherwise the short ones */
+	double full_width;                /* of a panel, before turned names take some of it */
+	bool rotate, upright;             /* the names along x are turned by 35 degrees, or with both by 90 */
+	char *const *tics;                /* the long names along x if they fit, otherwise the short ones */
 	double tic_room, tic_font_pt;
 	size_t n_title_lines;    /* above each panel */
 	double tic_pt, label_pt; /* room for a line of a name along x, and of the axis's label */

@@ -23,7 +23,7 @@ static void item_text(const struct legend_item *item, char out[512])
 	if (is_tint(item)) {
 		text_append(text, sizeof(text), item->kind == LEGEND_FULL_TINT ? " (dark)" : " (light)");
 	}
-	text_clean(out, 512, text, LABEL_CHARACTERS);
+	text_clean(out, 512, text, JOINED_CHARACTERS);
 }
 
 /* The width of the widest symbol, so that all texts of a column begin below each other. */

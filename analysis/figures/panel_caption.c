@@ -71,7 +71,7 @@ static void describe_selection(
 	const struct own_panel *panel, size_t n_own, const struct figures_request *request, char *out, size_t size)
 {
 	const struct factor *named[FACTORS_MAX];
-	uint32_t told = panel->layout.request.keys;
+	uint64_t told = panel->layout.request.keys;
 	size_t n = 0;
 	for (size_t i = 0; i < n_own + request->n_where; i++) {
 		const char *condition = i < n_own ? panel->stated->where.texts[i] : request->where[i - n_own];
@@ -79,7 +79,7 @@ static void describe_selection(
 		if (f < 0) {
 			text_append(out, size, " Only runs with %s count.", condition);
 		} else if ((told >> f & 1) == 0 && panel->frame.factors[f].n_places > panel->frame.factors[f].n_levels) {
-			told |= (uint32_t)1 << f;
+			told |= (uint64_t)1 << f;
 			named[n++] = &panel->frame.factors[f];
 		}
 	}

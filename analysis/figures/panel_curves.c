@@ -19,8 +19,8 @@
 static struct meaning *meaning_of(struct panels *panels, const char *key, const char *name)
 {
 	struct meaning wanted = {.style = 0}, *end = panels->meanings + panels->n_meanings, *place = end;
-	text_clean(wanted.key, sizeof(wanted.key), key, LEVEL_NAMED);
-	text_clean(wanted.name, sizeof(wanted.name), name, LABEL_MAX - 1);
+	text_clean(wanted.key, sizeof(wanted.key), key, JOINED_CHARACTERS);
+	text_clean(wanted.name, sizeof(wanted.name), name, JOINED_CHARACTERS);
 	for (struct meaning *known = panels->meanings; known < end; known++) {
 		if (strcmp(known->key, wanted.key) == 0 && strcmp(known->name, wanted.name) == 0) {
 			return known;
@@ -286,7 +286,7 @@ static void write_curve(const struct own_panel *panel, size_t curve_i, struct pl
 	const struct panel_curve *curve = &panel->curves[curve_i];
 	const char *y_label = panel->baseline != SIZE_MAX ? panel->y_label : panel->kpis[curve->kpi_i]->quantity.axis,
 			   *dashes = axes[AXIS_PANEL].names[curve->place[AXIS_PANEL]];
-	char comment[700] = "";
+	char comment[BLOCK_COMMENT_BYTES] = "";
 	text_append(comment, sizeof(comment),
 		"%s: %s %s%s%s %s: %s, %s, low, high, replications, low x, high x, drawn x, size, " TROUBLES_COLUMNS, y_label,
 		panel->letter, axes[AXIS_COLOUR].names[curve->place[AXIS_COLOUR]], dashes[0] != '\0' ? ", " : "", dashes,

@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "palette.h"
 #include "pivot/cell.h"
+#include "runs/level_names.h"
 #include "tables/headings.h"
 #include "user_axes.h"
 
@@ -77,6 +78,7 @@ static bool open_runs(struct own_panel *panel, const struct figure_job *job, str
 		panel->frame.file = NULL;
 		return false;
 	}
+	frame_share_names(&panel->frame, job->frame);
 	palette_place(&panel->frame, request->colours);
 	good = job->frame->given == NULL || frame_rename(&panel->frame, job->frame->given, error);
 	frame_follow_label(&panel->frame, request->x_label);
@@ -117,13 +119,13 @@ static bool read_kpis(struct own_panel *panel, const struct figure_job *job, str
 struct named_keys {
 	size_t n, factors[FACTORS_MAX];
 	enum axis_id axes[FACTORS_MAX];
-	uint32_t bits;
+	uint64_t bits;
 };
 
 static void name_key(struct named_keys *keys, enum axis_id axis, int factor)
 {
 	if (factor >= 0 && (keys->bits >> factor & 1) == 0) {
-		keys->bits |= (uint32_t)1 << factor;
+		keys->bits |= (uint64_t)1 << factor;
 		keys->factors[keys->n] = (size_t)factor;
 		keys->axes[keys->n++] = axis;
 	}
@@ -457,10 +459,31 @@ static void make_room_for_labels(struct own_panel *panel, double height_pt)
 	}
 }
 
+/* Panels with many names along x need more width. */
+static size_t choose_columns(struct panels *panels, const struct figures_request *request)
+{
+	struct page page = {.caption = "",
+		.wide = panels->n > 1,
+		.n_panels = panels->n,
+		.panel_pt = PANEL_LOW_PT,
+		.own_axes = true,
+		.columns = plot_has_pairs(request, panels->n) ? 2 : grid_columns(panels->n)};
+	for (size_t i = 0; i < panels->n; i++) {
+		struct plot plot;
+		for (page.x = names_along_x(&panels->list[i]); page.columns > 1; page.columns--) {
+			plot_measure(&plot, request, &page);
+			if (!plot.upright || plot.tic_font_pt == TEXT_PT) {
+				break;
+			}
+		}
+	}
+	return page.columns;
+}
+
 static enum figure_outcome draw_page(struct panels *panels, const struct figure_job *job, struct results_error *error)
 {
 	const size_t n = panels->n;
-	const size_t columns = plot_has_pairs(job->request, n) ? 2 : grid_columns(n);
+	const size_t columns = choose_columns(panels, job->request);
 	char caption[CAPTION_MAX] = "", *titles[STUDY_PANELS_MAX];
 	for (size_t i = 0; i < n; i++) {
 		titles[i] = panels->list[i].title;

@@ -36,7 +36,7 @@ static void choose_keys(struct scatter *scatter, const struct figure_job *job)
 		}
 		influence_finish(&influence);
 	}
-	uint32_t zipped = frame_zipped_keys(frame);
+	uint64_t zipped = frame_zipped_keys(frame);
 	for (size_t f = 0; f < frame->n_factors && !scatter->ranked; f++) {
 		bool own = zipped == 0 ? scatter->n_keys == 0 : (zipped >> f & 1) != 0;
 		bool wanted = job->request->x == NULL ? own : (int)f == frame_factor(frame, job->request->x);

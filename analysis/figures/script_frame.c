@@ -4,13 +4,11 @@
 #include "gnuplot_script.h"
 
 #include "base/memory.h"
+#include "runs/level_names.h"
 
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define WHOLE_CHARACTERS 500
-#define SHORTENED_MAX 400 /* values of a key; no figure names more */
 
 /* Writes a line that names one of the figure's files. */
 static void write_file_line(const struct plot *plot, const char *before, const char *suffix, const char *after)
@@ -67,9 +65,11 @@ void script_write_head(struct plot *plot)
 
 static void write_name(FILE *out, const char *name)
 {
-	char clean[4 * WHOLE_CHARACTERS + 4];
-	text_clean(clean, sizeof(clean), name, WHOLE_CHARACTERS);
+	const size_t size = strlen(name) + LABEL_MAX;
+	char *clean = memory_zeroed(size, 1);
+	text_clean(clean, size, name, size);
 	gnuplot_text(out, clean, GNUPLOT_COMMENT);
+	free(clean);
 	fputc('\n', out);
 }
 
@@ -122,13 +122,11 @@ void script_write_names(struct plot *plot)
 	const struct frame *frame = plot->request->frame;
 	for (size_t f = 0; frame != NULL && f < frame->n_factors; f++) {
 		const struct factor *factor = &frame->factors[f];
-		for (size_t level = 0; level < factor->n_levels && factor->n_levels <= SHORTENED_MAX; level++) {
-			char shown[4 * LABEL_MAX], whole[4 * WHOLE_CHARACTERS + 4];
-			factor_level(whole, sizeof(whole), factor, level, WHOLE_CHARACTERS);
-			factor_level(shown, LABEL_MAX, factor, level, LEVEL_SHOWN);
-			script_name_whole(plot, shown, whole);
-			factor_level(shown, sizeof(shown), factor, level, LEVEL_NAMED);
-			script_name_whole(plot, shown, whole);
+		for (size_t level = 0; level < factor->n_levels && !factor->ascends; level++) {
+			static const size_t widths[] = {LEVEL_SHOWN, TIC_SHOWN, LEVEL_NAMED};
+			for (size_t i = 0; i < sizeof(widths) / sizeof(widths[0]); i++) {
+				script_name_whole(plot, factor_short_name(factor, level, widths[i]), factor_whole_name(factor, level));
+			}
 		}
 	}
 	fclose(plot->names);

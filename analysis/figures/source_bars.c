@@ -41,6 +41,7 @@ struct sources {
 	size_t value_column;
 	struct bar *bars;
 	size_t n_bars, n_valued;
+	char numbers[CAPTION_MAX]; /* explains the numbers that stand for long names */
 };
 
 static int64_t run_of(const struct sources *sources, size_t row)
@@ -112,11 +113,13 @@ static void name_bars(struct sources *sources, struct given_names *given)
 		const char *own = name_of(sources, sources->bars[i].row);
 		sources->bars[i].whole = whole[i] = given_name(given, own) != NULL ? given_name(given, own) : own;
 	}
+	struct short_names shortened = names_shorten(
+		whole, sources->n_bars, (struct name_room){NAME_CHARACTERS, LABEL_MAX});
 	for (size_t i = 0; i < sources->n_bars; i++) {
-		char name[sizeof(sources->bars[i].name)];
-		name_cut(name, sizeof(name), whole, sources->n_bars, i, NAME_CHARACTERS);
-		text_clean(sources->bars[i].name, sizeof(name), name, NAME_CHARACTERS);
+		text_clean(sources->bars[i].name, sizeof(sources->bars[i].name), shortened.texts[i], NAME_CHARACTERS);
+		name_explain(&shortened, whole, i, sources->numbers, sizeof(sources->numbers));
 	}
+	short_names_finish(&shortened);
 }
 
 static bool other_runs_differ(const struct sources *sources, const struct frame *frame)
@@ -171,7 +174,7 @@ static void draw_bars(const struct sources *sources, struct plot *plot)
 static enum figure_outcome draw_page(const struct sources *sources, struct figure_job *job, struct results_error *error)
 {
 	const char *unit = sources->measure->factor == 100 ? "%" : sources->schema->columns[sources->value_column].unit;
-	char caption[400], label[LABEL_MAX], title[LABEL_MAX];
+	char caption[CAPTION_MAX], label[LABEL_MAX], title[LABEL_MAX];
 	double longest = 0, largest = 0;
 	for (size_t i = 0; i < sources->n_bars; i++) {
 		longest = fmax(longest, text_pt(sources->bars[i].name, TEXT_PT));
@@ -182,6 +185,7 @@ static enum figure_outcome draw_page(const struct sources *sources, struct figur
 		text_append(label, sizeof(label), " (%s)", unit);
 	}
 	write_caption(sources, job->frame, caption, sizeof(caption));
+	text_append(caption, sizeof(caption), "%s", sources->numbers);
 	snprintf(title, sizeof(title), "%s of each source", sources->measure->label);
 	const struct page page = {.title = title,
 		.caption = caption,

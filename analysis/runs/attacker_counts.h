@@ -16,7 +16,7 @@ double frame_actual_share(const struct frame *frame, const struct factor *factor
 void frame_name_attackers(struct frame *frame);
 /* Turns "1 attacker" into "1 collude attacker" if the factor has such a word. */
 void factor_add_whose(const struct factor *factor, char label[LABEL_MAX]);
-/* The key for level_words and level_short, which must not call a level "no attack" beside another attack. */
+/* The key for level_words and levels_shorten, which must not call a level "no attack" beside another attack. */
 const char *factor_words_key(const struct factor *factor);
 
 /* Which attacks with attackers does a row have? */

@@ -1,4 +1,5 @@
 #include "grouping.h"
+#include "level_names.h"
 
 #include "attacker_counts.h"
 #include "base/memory.h"
@@ -11,7 +12,7 @@
 #include <string.h>
 
 /* Compares two rows by the factors in `bits`. */
-static int compare_factors(const struct frame *frame, uint32_t bits, size_t a, size_t b)
+static int compare_factors(const struct frame *frame, uint64_t bits, size_t a, size_t b)
 {
 	for (size_t f = 0; f < frame->n_factors; f++) {
 		if ((bits >> f & 1) == 0) {
@@ -27,7 +28,7 @@ static int compare_factors(const struct frame *frame, uint32_t bits, size_t a, s
 
 struct order {
 	const struct frame *frame;
-	uint32_t bits;
+	uint64_t bits;
 };
 
 static int compare_rows(const void *a, const void *b, void *context)
@@ -36,7 +37,7 @@ static int compare_rows(const void *a, const void *b, void *context)
 	return compare_factors(order->frame, order->bits, *(const size_t *)a, *(const size_t *)b);
 }
 
-size_t frame_number(const struct frame *frame, const bool *selected, uint32_t bits, size_t *of_row, size_t *first_row)
+size_t frame_number(const struct frame *frame, const bool *selected, uint64_t bits, size_t *of_row, size_t *first_row)
 {
 	size_t *sorted = memory_zeroed(frame->n_rows, sizeof(*sorted)), n_sorted = 0, n = 0;
 	for (size_t row = 0; row < frame->n_rows; row++) {
@@ -91,18 +92,20 @@ static void name_levels(struct grouping *grouping, const size_t *first_row)
 		}
 	}
 	for (size_t level = 0; level < grouping->n_levels; level++) {
-		char text[1024] = "", name[1024] = "", buffer[LABEL_MAX];
+		char buffer[LABEL_MAX];
+		size_t n_bytes[2];
+		FILE *text = must(open_memstream(&grouping->levels[level], &n_bytes[0]));
+		FILE *name = must(open_memstream(&grouping->names[level], &n_bytes[1]));
 		for (size_t f = 0; f < frame->n_factors; f++) {
 			const struct factor *factor = &frame->factors[f];
 			if ((grouping->key_bits >> f & 1) != 0) {
 				size_t at = factor->of_row[first_row[level]];
-				text_append(text, sizeof(text), "%s%s", text[0] != '\0' ? ", " : "", factor->levels[at]);
-				text_append(
-					name, sizeof(name), "%s%s", name[0] != '\0' ? ", " : "", shown(grouping, factor, at, buffer));
+				fprintf(text, "%s%s", ftell(text) > 0 ? ", " : "", factor->levels[at]);
+				fprintf(name, "%s%s", ftell(name) > 0 ? ", " : "", shown(grouping, factor, at, buffer));
 			}
 		}
-		grouping->levels[level] = memory_copy_text(text);
-		grouping->names[level] = memory_copy_text(name);
+		fclose(text);
+		fclose(name);
 	}
 }
 
@@ -146,12 +149,12 @@ void grouping_init(struct grouping *grouping, const struct pivot_request *reques
 	assert(request->selected == NULL);
 	const struct frame *frame = request->frame;
 	*grouping = (struct grouping){.frame = frame,
-		.key_bits = UINT32_C(1) << by,
+		.key_bits = UINT64_C(1) << by,
 		.with_units = with_units,
 		.as_written = !with_units || frame_is_sheet(frame)};
 	for (size_t f = 0; f < frame->n_factors; f++) {
 		if (frame->factors[by].zipped && frame->factors[f].zipped) {
-			grouping->key_bits |= UINT32_C(1) << f;
+			grouping->key_bits |= UINT64_C(1) << f;
 		}
 	}
 	size_t *part = memory_zeroed(frame->n_rows, sizeof(*part));
@@ -302,6 +305,7 @@ void grouping_level_words(const struct grouping *grouping, size_t level, char ou
 	} else if (level_nodes_words(out, factor->key, text)) {
 		factor_add_whose(factor, out);
 	} else {
-		level_words(out, LEVEL_WORDS_MAX, factor_words_key(factor), factor->shown, factor->n_levels, own);
+		out[0] = '\0';
+		factor_describe(factor, own, out, LEVEL_WORDS_MAX);
 	}
 }

@@ -17,7 +17,7 @@ struct group {
 struct grouping {
 	const struct frame *frame;
 	char key[256];     /* "protocol"; "protocol, aggregator" if both are zipped */
-	uint32_t key_bits; /* its factors */
+	uint64_t key_bits; /* its factors */
 	size_t n_levels;
 	char **levels;   /* as in the table of runs */
 	char **names;    /* as shown */

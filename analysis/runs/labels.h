@@ -5,6 +5,7 @@
 #include "results/column.h"
 #include "base/text_wrap.h"
 #include "results/kpi.h"
+#include "results/names.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -57,11 +58,11 @@ void level_label(char out[LABEL_MAX], const char *key, const char *unit, const c
  * are copied. O(n_levels * length). */
 void level_words(char *out, size_t size, const char *key, char *const *levels, size_t n_levels, size_t level);
 
-/* The same in at most max_characters. Lists of different lengths are their lengths, "4" for `[0, 1, 2, 3]`. If one level
- * is longer, all omit the names of their keys, "partition 0, 7", unless two would look alike. Texts that are still too long are shortened where they agree with other levels.
- * O(n_levels^2 * length) in that case. */
-void level_short(
-	char *out, size_t size, const char *key, char *const *levels, size_t n_levels, size_t level, size_t max_characters);
+/* The same for all levels, as whole texts without `forms`. Lists of different lengths are their lengths, "4" for
+ * `[0, 1, 2, 3]`. Without `keys`, maps omit the names of their keys: "partition 0, 7". O(n_levels^2 * length) for maps. */
+struct short_names levels_in_words(const char *key, char *const *levels, size_t n_levels, bool keys);
+/* Shortens these words together. If one is too long, all omit the names of their keys, unless two would look alike. */
+struct short_names levels_shorten(const char *key, char *const *levels, size_t n_levels, struct name_room room);
 
 /* Are all levels lists of plain values with different lengths? */
 bool levels_differ_in_length(char *const *levels, size_t n_levels);

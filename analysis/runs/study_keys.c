@@ -78,15 +78,19 @@ static char *shown_level(const struct factor *factor, const struct frame *frame,
 {
 	const char *level = factor->levels[factor->of_row[row]], *caveat = frame_setting(frame, row, "protocol.caveat");
 	const char *label = settings_below(frame->settings, frame_point_number(frame, row), "label", factor->key);
-	const struct spelled spelled = value_spelled(
+	if (frame->settings == NULL) { /* a CSV file keeps its words */
+		return memory_copy_text(level);
+	}
+	char *spelled = value_spelled(
 		factor->key, strchr(level, '{') != NULL && label[0] != '\0' ? label : value_shown(factor->key, level));
 	if (strcmp(factor->name, "protocol") != 0 || caveat[0] == '\0') {
-		return memory_copy_text(frame->settings == NULL ? level : spelled.text); /* a CSV file keeps its words */
+		return spelled;
 	}
-	char shown[CELL_TEXT_MAX] = "";
-	const size_t n = strcspn(spelled.text, ",}");
-	text_append(shown, sizeof(shown), "%.*s (%s)%s", (int)n, spelled.text, caveat, spelled.text + n);
-	return memory_copy_text(shown);
+	const size_t n = strcspn(spelled, ",}"), size = strlen(spelled) + strlen(caveat) + sizeof(" ()");
+	char *shown = memory_zeroed(size, 1);
+	snprintf(shown, size, "%.*s (%s)%s", (int)n, spelled, caveat, spelled + n);
+	free(spelled);
+	return shown;
 }
 
 void factor_read_settings(struct factor *factor, const struct frame *frame)
@@ -229,11 +233,11 @@ void frame_rounded_shares(const struct frame *frame, const bool *used, char *out
 	text_append(out, size, all.n > ROUNDED_LISTED_MAX ? ". In the furthest case, %s." : ".", all.furthest);
 }
 
-uint32_t frame_zipped_keys(const struct frame *frame)
+uint64_t frame_zipped_keys(const struct frame *frame)
 {
-	uint32_t keys = 0;
+	uint64_t keys = 0;
 	for (size_t f = 0; f < frame->n_factors; f++) {
-		keys |= (uint32_t)(frame->factors[f].zipped && frame->factors[f].n_levels > 1) << f;
+		keys |= (uint64_t)(frame->factors[f].zipped && frame->factors[f].n_levels > 1) << f;
 	}
 	return keys;
 }

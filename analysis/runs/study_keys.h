@@ -62,7 +62,7 @@ bool frame_samples_clients(const struct frame *frame);
 void frame_rounded_shares(const struct frame *frame, const bool *used, char *out, size_t size);
 
 /* The keys that vary together and have several values, as bits. */
-uint32_t frame_zipped_keys(const struct frame *frame);
+uint64_t frame_zipped_keys(const struct frame *frame);
 /* Are the points scattered over several keys, so that a line along one of them means nothing? This holds for a sample, and
  * for a `zip` of many points in which two numbers do not rise or fall together. */
 bool frame_is_scattered(const struct frame *frame);

@@ -29,7 +29,7 @@ struct comparison {
 	size_t n_pairs, n_changed, n_doubtful;
 	double largest;
 	size_t a, b;   /* the cells of the largest change */
-	uint32_t keys; /* in which these differ */
+	uint64_t keys; /* in which these differ */
 };
 
 /* `size` is the larger of the two means. */
@@ -103,12 +103,12 @@ static struct contrast contrast_of(const struct pivot *pivot, size_t first, size
 	return (struct contrast){a, b, fmax(fabs(a->estimate.mean), fabs(b->estimate.mean))};
 }
 
-static void count_pair(struct comparison *comparison, size_t a, size_t b, uint32_t keys)
+static void count_pair(struct comparison *comparison, size_t a, size_t b, uint64_t keys)
 {
 	comparison->n_pairs++;
 }
 
-static void compare_pair(struct comparison *comparison, size_t a, size_t b, uint32_t keys)
+static void compare_pair(struct comparison *comparison, size_t a, size_t b, uint64_t keys)
 {
 	const struct gap before = gap_of(&comparison->pivots[BEFORE], a, b);
 	const struct gap after = gap_of(&comparison->pivots[AFTER], a, b);
@@ -130,10 +130,10 @@ static void compare_pair(struct comparison *comparison, size_t a, size_t b, uint
 	}
 }
 
-typedef void pair_visitor(struct comparison *comparison, size_t a, size_t b, uint32_t keys);
+typedef void pair_visitor(struct comparison *comparison, size_t a, size_t b, uint64_t keys);
 
 /* Visits the cells that differ only in these keys. */
-static void visit_along(struct comparison *comparison, uint32_t keys, pair_visitor *visit)
+static void visit_along(struct comparison *comparison, uint64_t keys, pair_visitor *visit)
 {
 	const struct pivot *pivot = &comparison->pivots[BEFORE];
 	const struct frame *frame = pivot->request.frame;
@@ -208,12 +208,12 @@ static void describe(const struct comparison *comparison, char *out)
 static void visit_pairs(struct comparison *comparison, pair_visitor *visit)
 {
 	const struct frame *frame = comparison->pivots[BEFORE].request.frame;
-	uint32_t zipped = 0;
+	uint64_t zipped = 0;
 	for (size_t f = 0; f < frame->n_factors; f++) {
 		if (frame->factors[f].zipped) {
-			zipped |= UINT32_C(1) << f;
+			zipped |= UINT64_C(1) << f;
 		} else {
-			visit_along(comparison, UINT32_C(1) << f, visit);
+			visit_along(comparison, UINT64_C(1) << f, visit);
 		}
 	}
 	if (zipped != 0) {

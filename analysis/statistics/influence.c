@@ -56,7 +56,7 @@ bool influence_init(
 	struct influence *influence, const struct frame *frame, const char *kpi, struct results_error *error)
 {
 	*influence = (struct influence){.n_keys = 0};
-	uint32_t zipped = frame_zipped_keys(frame);
+	uint64_t zipped = frame_zipped_keys(frame);
 	for (size_t f = 0; f < frame->n_factors; f++) {
 		if ((zipped >> f & 1) != 0) {
 			influence->keys[influence->n_keys++] = f;

@@ -61,11 +61,15 @@ static void number_verdicts(const struct crossing *crossing)
 	}
 }
 
-/* The value of --across, and those of the zipped keys that tell the column from others with this value. */
-static void name_column(const struct crossing *crossing, size_t column, char *out, size_t size)
+/* The value of --across, and those of the zipped keys that tell the column from others with this value. The caller
+ * frees the text. */
+static char *name_column(const struct crossing *crossing, size_t column)
 {
+	char *name;
+	size_t n_bytes;
+	FILE *out = must(open_memstream(&name, &n_bytes));
 	const size_t key = crossing->from->n_row_keys;
-	snprintf(out, size, "%s", text_of(crossing, column, key));
+	fputs(text_of(crossing, column, key), out);
 	for (size_t k = key + 1; k < crossing->from->n_keys; k++) {
 		bool differs = false;
 		for (size_t i = 0; i < crossing->n; i++) {
@@ -73,9 +77,11 @@ static void name_column(const struct crossing *crossing, size_t column, char *ou
 				strcmp(text_of(crossing, i, k), text_of(crossing, column, k)) != 0;
 		}
 		if (differs) {
-			text_append(out, size, ", %s %s", crossing->from->text.headings[k].text, text_of(crossing, column, k));
+			fprintf(out, ", %s %s", crossing->from->text.headings[k].text, text_of(crossing, column, k));
 		}
 	}
+	fclose(out);
+	return name;
 }
 
 /* Keys below `kpi` only switch measurements on, and change no run. */
@@ -158,7 +164,6 @@ static void add_columns(const struct crossing *crossing, struct text_table *tabl
 			if (crossing->entries[first].column != first) {
 				continue;
 			}
-			char name[2000];
 			bool has_value = false;
 			size_t mark = 0;
 			for (size_t i = first; i < crossing->n; i++) {
@@ -167,7 +172,7 @@ static void add_columns(const struct crossing *crossing, struct text_table *tabl
 					mark = mark == 0 ? crossing->entries[i].mark : mark;
 				}
 			}
-			name_column(crossing, first, name, sizeof(name));
+			char *name = name_column(crossing, first);
 			if (has_value) {
 				columns[table->n_columns] = (struct wide_column){kpi, first};
 				add_column(crossing, table, kpi, name);
@@ -176,6 +181,7 @@ static void add_columns(const struct crossing *crossing, struct text_table *tabl
 					"The column for %s has no value of %s, and is left out (" PAPER_DAGGER "%zu).\n", name,
 					from->headings[kpi].text, mark);
 			}
+			free(name);
 		}
 	}
 }

@@ -38,9 +38,10 @@ def panel_groups(script: str) -> dict[int, str]:
 def unshortened(text: str, script: str) -> str:
     """The text with the whole names in place of those that end or continue with an ellipsis."""
     pairs = re.findall(r"^# shortened: (.*)\n# whole: (.*)$", script, re.MULTILINE) if "…" in text else []
-    for shown, whole in sorted(pairs, key=lambda pair: -len(pair[0])):
-        text = text.replace(shown, whole)
-    return text
+    if not pairs:
+        return text
+    whole = {form: name for shown, name in pairs for form in (" ".join(shown.split()), shown)}
+    return re.sub("|".join(map(re.escape, sorted(whole, key=len, reverse=True))), lambda found: whole[found[0]], text)
 
 
 def block_frame(block: str, labels: Sequence[str]) -> pandas.DataFrame:

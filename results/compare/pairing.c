@@ -50,6 +50,14 @@ static bool is_in_case(const struct diff_side *side, const char *key)
 		settings_below(settings, 0, "is_zipped", key)[0] != '\0';
 }
 
+static uint64_t hash_spelled(const struct diff_side *side, uint64_t hash, const char *key, const char *value)
+{
+	char *spelled = value_spelled(key, value);
+	hash = diff_hash_value(side, hash, spelled);
+	free(spelled);
+	return hash;
+}
+
 static uint64_t hash_swept(const struct diff *diff, const struct diff_side *side, const struct diff_point *point,
 	const char *key, uint64_t hash)
 {
@@ -61,11 +69,11 @@ static uint64_t hash_swept(const struct diff *diff, const struct diff_side *side
 	const int own = diff_swept_column(side, key), others = diff_swept_column(other, key);
 	if (own < 0 || others < 0 || side->schema->columns[own].type != other->schema->columns[others].type) {
 		const struct point_settings *settings = side->stored != NULL ? side->stored : side->stated;
-		return diff_hash_value(side, hash, value_spelled(key, settings_as_swept(settings, point->number, key)).text);
+		return hash_spelled(side, hash, key, settings_as_swept(settings, point->number, key));
 	}
 	const union cell cell = block_get(side->runs, side->schema, point->first_row, (size_t)own);
 	if (side->schema->columns[own].type == COLUMN_STRING) {
-		return diff_hash_value(side, hash, value_spelled(key, cell.string).text);
+		return hash_spelled(side, hash, key, cell.string);
 	}
 	return XXH3_64bits_withSeed(&cell.integer, sizeof(cell.integer), hash);
 }

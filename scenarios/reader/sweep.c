@@ -6,6 +6,7 @@
 
 #include "tables/headings.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static const char *const sections[] = {
@@ -437,7 +438,9 @@ void sweep_name_point(const struct sweep *sweep, size_t point, struct text *out)
 		text_add(out, i > 0 ? ", " : "");
 		text_add(out, excerpt(key_spelled(key->path).text).text);
 		text_add(out, " ");
-		text_add(out, excerpt(swept_cell_label(&key->cells[sweep_index(sweep, point, i)]).text).text);
+		char *label = swept_cell_label(&key->cells[sweep_index(sweep, point, i)]);
+		text_add(out, excerpt(label).text);
+		free(label);
 	}
 }
 

@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SAMPLED_KEYS_MAX 32 /* as many as figures and statistics read */
+#define SAMPLED_KEYS_MAX 32
 #define SAMPLE_POINTS_MAX 100000
 #define SAMPLE_EXAMPLE "write sample: {kind: sobol, points: 256}, or kind: latin-hypercube"
 

@@ -5,6 +5,7 @@
 #include "scenarios/as_data.h"
 #include "scenarios/study.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* Returns the tree itself if nothing changes. Beside a preset, a written default has an effect. */
@@ -29,24 +30,30 @@ static const struct tree *without(struct arena *arena, const struct tree *tree, 
 	return tree;
 }
 
-static struct spelled tree_spelled(const struct tree *tree)
+static char *tree_spelled(const struct tree *tree)
 {
 	struct text text = {0};
 	const struct tree *kind = tree->kind == TREE_MAP && tree->n == 1 ? tree_get(tree, "kind") : NULL;
 	tree_emit_flow(kind != NULL ? kind : tree, &text);
-	const struct spelled spelled = value_spelled("", text.bytes);
+	char *spelled = value_spelled("", text.bytes);
 	text_free(&text);
 	return spelled;
 }
 
 void swept_cell_omit(struct arena *arena, struct swept_cell *cell, const struct tree *value, const struct tree *usual)
 {
-	if (usual != NULL && strcmp(tree_spelled(value).text, tree_spelled(usual).text) == 0) {
+	if (usual == NULL) {
+		return;
+	}
+	char *own = tree_spelled(value), *by_default = tree_spelled(usual);
+	if (strcmp(own, by_default) == 0) {
 		cell->plain = without(arena, cell->plain, value);
 	}
+	free(own);
+	free(by_default);
 }
 
-struct spelled swept_cell_label(const struct swept_cell *cell)
+char *swept_cell_label(const struct swept_cell *cell)
 {
 	return cell->plain != NULL ? tree_spelled(cell->plain)
 							   : value_spelled(cell->key, value_shown(cell->key, cell->text));
@@ -60,7 +67,9 @@ void scenario_visit_labels(const struct scenario_file *file, size_t point, const
 		char path[256];
 		snprintf(path, sizeof(path), "label.%s", file->sweep.keys[i].path);
 		if (lists_points || cell->plain != NULL) {
-			visitor->visit(visitor->context, path, swept_cell_label(cell).text);
+			char *label = swept_cell_label(cell);
+			visitor->visit(visitor->context, path, label);
+			free(label);
 		}
 	}
 }

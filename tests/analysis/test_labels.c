@@ -164,6 +164,14 @@ TEST(test_nearest)
 	assert_null(label_nearest(longest, known, 3));
 }
 
+static void level_short(
+	char *out, size_t size, const char *key, char *const *levels, size_t n, size_t level, size_t width)
+{
+	struct short_names names = levels_shorten(key, levels, n, (struct name_room){width, size - 1});
+	snprintf(out, size, "%s", names.texts[level]);
+	short_names_finish(&names);
+}
+
 /* Five groups that begin alike are five names. */
 TEST(test_levels_that_begin_alike)
 {

@@ -47,7 +47,7 @@ static const char *write_runs(void **state, const struct made_run *runs, size_t 
 static struct frame frame;
 static struct pivot pivot;
 
-static const struct pivot_cell *open_cells(const char *path, uint32_t keys, unsigned options)
+static const struct pivot_cell *open_cells(const char *path, uint64_t keys, unsigned options)
 {
 	struct results_error error;
 	pivot_close(&pivot);

@@ -171,12 +171,16 @@ TEST(a_key_without_an_effect_adds_no_runs_to_a_pooled_curve)
 
 TEST(a_swept_value_has_one_spelling)
 {
-	assert_string_equal(
-		value_spelled("faults", "[{until: 0.2 s, nodes: [2, 1], kind: a, b: {z: 5 %, y: 1024B}}, {}]").text,
-		"[{kind: a, b: {y: 1 KiB, z: 0.05}, nodes: [2, 1], until: 200 ms}, {}]");
-	assert_string_equal(value_spelled("case", "0.2 s").text, "0.2 s");
-	assert_string_equal(
-		value_spelled("protocol", "{kind: external, command: 'b, a'}").text, "{kind: external, command: 'b, a'}");
+	static const char *const cases[][3] = {
+		{"faults", "[{until: 0.2 s, nodes: [2, 1], kind: a, b: {z: 5 %, y: 1024B}}, {}]",
+			"[{kind: a, b: {y: 1 KiB, z: 0.05}, nodes: [2, 1], until: 200 ms}, {}]"},
+		{"case", "0.2 s", "0.2 s"},
+		{"protocol", "{kind: external, command: 'b, a'}", "{kind: external, command: 'b, a'}"}};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		char *spelled = value_spelled(cases[i][0], cases[i][1]);
+		assert_string_equal(spelled, cases[i][2]);
+		free(spelled);
+	}
 }
 
 ALL_TESTS_WITH(prepare, NULL);

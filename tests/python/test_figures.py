@@ -120,6 +120,20 @@ class Units(Case):
                 expected = factor * runs.groupby("validators")[kpi].mean()
                 numpy.testing.assert_allclose(self.drawn(requests(), kpi, label, **keys), expected)
 
+    def test_a_crowded_axis_keeps_all_names(self):
+        names = [f"variant {letter}" for letter in "abcdefghijklmnopqrstuvwx"]
+        result = synod.run(SMALL, zip={"case": names, "network.latency": [f"{i + 1} ms" for i in range(24)]})
+        for keys in {"kind": "panels"}, {"kind": "panels", "width": "column"}, {"kind": "box", "width": "column"}:
+            self.assertEqual(set(re.findall(r">(variant .)<", result.plot(**keys).svg)), set(names))
+
+    def test_points_that_differ_only_in_their_last_key(self):
+        for n in 40, 70:
+            faults = [{"kind": "pause", "nodes": [0], "from": f"{n - 1 - i} s", "lasts": "1 ms"} for i in range(n)]
+            keys = {f"faults.{i}.lasts": ["2 ms"] * 3 for i in range(n)}
+            keys[f"faults.{n - 1}.lasts"] = ["20 ms", "30 ms", "40 ms"]
+            result = synod.run(SMALL, faults=faults, zip=keys)
+            numpy.testing.assert_allclose(result.plot("cost", kpi=LATENCY).data["mean"], 1e3 * result.runs[LATENCY])
+
     def test_weights(self):
         bars = weights().plot("cost", kpi="mae", ylabel="Error (g)", where={"scorer": "none"}).data
         expected = means(weights(), "mae", "scorer", "aggregator")["none"]

@@ -7,9 +7,9 @@
 
 static void expect(const char *const *names, size_t n, size_t i, const char *wanted)
 {
-	char out[64];
-	name_cut(out, sizeof(out), names, n, i, 16);
-	assert_string_equal(out, wanted);
+	struct short_names shortened = names_shorten(names, n, (struct name_room){16, 64});
+	assert_string_equal(shortened.texts[i], wanted);
+	short_names_finish(&shortened);
 }
 
 TEST(cuts_where_they_differ)
@@ -22,14 +22,14 @@ TEST(cuts_where_they_differ)
 	expect(names, 5, 2, "the s…d then one");
 	expect(names, 5, 3, "the s…en anothe…");
 	expect(names, 5, 4, "the s…en (a nam…");
-	for (size_t i = 0; i < 5; i++) {
-		for (size_t k = 0; k < i; k++) {
-			char a[64], b[64];
-			name_cut(a, sizeof(a), names, 5, i, 16);
-			name_cut(b, sizeof(b), names, 5, k, 16);
-			assert_string_not_equal(a, b);
-		}
-	}
+}
+
+TEST(names_that_differ_in_two_places_get_numbers)
+{
+	static const char *const names[] = {"sensor north of the old bridge 1", "sensor north of the old bridge 2",
+		"sensor south of the old bridge 1", "sensor south of the old bridge 2", "none"};
+	expect(names, 5, 2, "(3) sensor…");
+	expect(names, 5, 4, "none");
 }
 
 TEST(counts_characters)

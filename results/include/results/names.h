@@ -1,12 +1,33 @@
-/* Names shortened to a width, for tables and figures. */
+/* Names shortened to a width, for tables and figures. Different names stay different. */
 #ifndef RESULTS_NAMES_H
 #define RESULTS_NAMES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
-/* Copies names[i] (UTF-8) to `out`, which has `size` bytes, with at most max_characters >= 8 characters. An
- * ellipsis replaces the omitted part. This is normally the end. If the most similar other name only differs
- * there, it is the middle, so that names with a common beginning stay distinct. O(n * length). */
-void name_cut(char *out, size_t size, const char *const *names, size_t n, size_t i, size_t max_characters);
+struct name_room {
+	size_t n_characters, n_bytes; /* at least 16 and 64 */
+	size_t n_before;              /* numbers that other lists of names have taken */
+};
+
+enum name_form { NAME_WHOLE, NAME_CUT, NAME_NUMBERED };
+
+struct short_names {
+	size_t n;
+	char **texts;
+	enum name_form *forms;
+};
+
+/* Shortens n names (UTF-8) together. An ellipsis replaces the end of a long name, or its middle if the most similar other
+ * name differs only later. If two results would be equal, the long names get numbers instead, as in "(2) crash…", which the
+ * caller must explain. O(n * length) for each long name. */
+struct short_names names_shorten(const char *const *names, size_t n, struct name_room room);
+/* Accepts zeroed names. */
+void short_names_finish(struct short_names *names);
+
+/* Appends names[i] for a sentence. A very long one keeps its beginning, and the places where it differs from the others. */
+void name_describe(const char *const *names, size_t n, size_t i, char *out, size_t size);
+/* Appends " (2) is NAME." if the i-th name has a number. */
+void name_explain(const struct short_names *shortened, const char *const *names, size_t i, char *out, size_t size);
 
 #endif
