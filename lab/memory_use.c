@@ -4,6 +4,7 @@
 #include "transaction_store.h"
 #include "item_arrivals.h"
 #include "lab.h"
+#include "results/machine_limit.h"
 #include "environment.h"
 #include "measure/measure.h"
 #include "measure/outages.h"
@@ -94,7 +95,7 @@ void memory_check(struct lab *lab)
 		uint64_t taken = memory_resident();
 		if (taken > all->bytes_max) {
 			end_run(lab, VERDICT_LIMIT,
-				"memory: this run uses %.6g MiB, and the whole program %.6g MiB; the limit on this machine is %.6g MiB",
+				"memory: this run uses %.6g MiB, and the whole program %.6g MiB; " LIMIT_OF_MACHINE " is %.6g MiB",
 				(double)bytes / MIB, (double)taken / MIB, (double)all->bytes_max / MIB);
 			return;
 		}

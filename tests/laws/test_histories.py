@@ -3,7 +3,7 @@
 
 A step edits the study, and then runs it into the same output, resumes it, merges its shards, or reuses earlier results.
 synod may refuse, but must then leave the old file unchanged. This program knows the settings and files of each run, so
-it also knows which runs `--reuse` must take.
+it also knows which runs `--reuse` must take. Further steps interrupt `--force`, merge twice, or change `until`.
 """
 import copy
 import itertools
@@ -206,6 +206,61 @@ def step_reuse(_, new, fresh, earlier):
     assert n_reused >= n_known, f"only {n_reused} of {n_known} known runs are reused: {done.stderr}"
 
 
+PROGRAM = """import json, sys
+from bias import BIAS
+for line in sys.stdin:
+    print(json.dumps({"result": json.loads(line).get("reports", [0])[0] + BIAS}), flush=True)
+"""
+
+
+def attempt(bias, output, *words):
+    """Runs a program whose import has this value. synod cannot see the import."""
+    Path("rule.py").write_text(PROGRAM)
+    Path("bias.py").write_text(f"BIAS = {bias}\n")
+    Path("study.yaml").write_text(json.dumps({
+        "validators": 4, "protocol": "raft", "stop": {"items": 3}, "replications": 4,
+        "workload": {"kind": "readings", "data": {"kind": "walk", "noise": 1}},
+        "aggregator": {"kind": "external", "command": f"{sys.executable} -BS rule.py"}}))
+    return run(output, "--allow-external", *words)
+
+
+def step_force(_, new, *__):
+    """The user corrects the import, is interrupted under --force, and follows the advice."""
+    assert attempt(100, "forced.h5", "--force").returncode == attempt(0, "right.h5", "--force").returncode == 0
+    Path("forced.h5.partial").mkdir()
+    stopped = attempt(0, "forced.h5", "--force")
+    Path("forced.h5.partial").rmdir()
+    os.truncate("forced.h5.journal", Path("forced.h5.journal").stat().st_size - new.rng.randrange(5000))
+    require(attempt(0, "forced.h5"), "forced.h5", content("right.h5"), None, "interrupted --force")
+    assert "without --force" in stopped.stderr, stopped.stderr
+
+
+def step_merge_again(*_):
+    for bias in 100, 0:
+        for i in range(2):
+            assert attempt(bias, f"{i}.h5", "--force", "--shard", f"{i}/2").returncode == 0
+        done = synod("merge", "0.h5", "1.h5", "-o", "again.h5")
+    attempt(0, "right.h5", "--force")
+    require(done, "again.h5", content("right.h5"), None, "second merge")
+
+
+def step_until(_, new, *__):
+    """A change to `until` deletes no run."""
+    def drawn():
+        until = {"until": {"kpi": "simulated_s", "halfwidth": new.rng.choice(["50 %", "0.01 %"])},
+                 "min": new.rng.randint(3, 4), "max": 5}
+        return f"--set=replications={json.dumps(until)}"
+
+    def n_runs():
+        return synod("show", "until.h5", "--csv").stdout.count("\n")
+    new.write()
+    assert run("until.h5", "--force", new.rng.choice([drawn(), "--set=replications=4"])).returncode == 0
+    before, n_before, change = content("until.h5"), n_runs(), drawn()
+    run("right.h5", "--force", change)
+    require(run("until.h5", change), "until.h5", content("right.h5"), before, "change to `until`")
+    assert n_runs() >= n_before and not Path("until.h5.journal").exists(), "`until` has deleted runs"
+
+
 def valid_study(make, path):
     """Draws again if the parts do not fit together."""
     for _ in range(100):
@@ -228,7 +283,8 @@ def try_history(number, steps):
             study.edit(study.last_edit)
             return study
         new, new_bytes = valid_study(edited, f"fresh-{i}.h5")
-        step = rng.choice([step_same, step_same, step_resume, step_merge, step_reuse, step_reuse])
+        step = rng.choice([step_same, step_same, step_resume, step_merge, step_reuse, step_reuse,
+                           step_force, step_merge_again, step_until])
         steps.append(f"{new.last_edit}, {step.__name__}")
         step(old, new, (old_bytes, new_bytes), earlier)
         old, old_bytes, earlier[f"fresh-{i}.h5"] = new, new_bytes, new
