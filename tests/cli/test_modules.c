@@ -453,6 +453,7 @@ TEST(a_forgotten_build_gets_a_warning)
 	expect(SLIP("") RUN_SLIP " && ! $INSTALLED pack slip.h5 2>&1 | grep warning", 0, NULL);
 	expect("touch -d yesterday slip.so && " RUN_SLIP, 0,
 		"warning: the source of the module `slip` is newer than its compiled file");
+	expect("grep -c module-stale slip.h5", 1, NULL);
 	/* Without libarchive, `pack` fails after its warning. */
 	expect("$INSTALLED pack slip.h5 2>&1 | grep 'warning: slip.c has changed since'", 0, NULL);
 	expect(SLIP("return") "$INSTALLED pack slip.h5 2>&1 | grep 'warning: slip.c'", 0, NULL);

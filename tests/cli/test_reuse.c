@@ -205,3 +205,22 @@ TEST(two_uncommitted_builds_have_two_names)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+TEST(a_checked_guess_keeps_the_runs)
+{
+	write_file("g.csv", "a,b,c,d,truth\n1.5,2,3,4,2\n2.5,3,4,6,3\n");
+	write_file("g.yaml", "protocol: raft\nworkload: {kind: readings, data: g.csv}\n");
+	expect(RUN "g.yaml --set workload.guessed=on --force -o all.h5 && " RUN "g.yaml -o all.h5" IS_FRESH("g.yaml"), 0,
+		"1 of 1 runs are reused");
+}
+
+TEST(another_search_deletes_no_run)
+{
+	write_file("search.yaml",
+		REQUESTS "protocol: raft\nsweep: {network.latency: {from: 1 ms, to: 64 ms, step: 1 ms}}\n"
+				 "search: {largest: network.latency, while: latency_mean_s < 30 ms}\n");
+	expect(
+		RUN "search.yaml --force -o all.h5 && " RUN "search.yaml --set replications=2 -o all.h5", 0, "runs are reused");
+	expect(RUN "search.yaml --set replications=2 --set 'search.while=latency_mean_s < 200 ms' -o all.h5", 2,
+		"would leave out");
+}

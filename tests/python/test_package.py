@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
 """The Python package, the recipes of docs/guide/python.md, and the notebook."""
 import contextlib
+import importlib
 import io
 import json
 import os
 import pickle
 import re
 import subprocess
+import sys
 from pathlib import Path
 from unittest import mock
 
@@ -192,6 +194,46 @@ class Package(Case):
         self.assertEqual((len(both.runs), Path(log).stat().st_size), (2, 2 * n_calls))
         with self.assertWarnsRegex(synod.Note, "no run of an earlier result is reused, since .* `seed`"):
             synod.run(scenario, seed=2, reuse=second)
+
+    def test_only_edits_that_matter_repeat_runs(self):
+        def repeats(output, text, helper):
+            Path("edited_helper.py").write_text(helper)
+            sys.modules.pop("edited_helper", None)
+            importlib.invalidate_caches()
+            names = {"__name__": "__main__"}
+            exec(text, names)
+            log.write_text("")
+            synod.run({"protocol": "raft", "workload": {"kind": "readings", "data": frame}}, aggregator=names["rule"],
+                      output=output, reuse=None if output == "first.h5" else "first.h5")
+            return log.stat().st_size > 0
+        log = Path("calls.log").resolve()
+        sys.path.append(os.getcwd())
+        self.addCleanup(sys.path.pop)
+        frame = pandas.DataFrame({name: [1.5, 2.5] for name in ("a", "b", "c", "d", "truth")})
+        rule = (f"import edited_helper\nSCALE = 1\ndef rule(values):\n    print(file=open({str(log)!r}, 'a'))\n"
+                "    return SCALE * edited_helper.pick(values)\n")
+        helper = "def pick(values):\n    return values[0]\n"
+        self.assertTrue(repeats("first.h5", rule, helper))
+        for output in "moved.h5", "my run.h5", "n=4.h5", "it's.h5":
+            self.assertFalse(repeats(output, "# One more line.\n" + rule, "\n" + helper), output)
+        self.assertTrue(repeats("constant.h5", rule.replace("SCALE = 1", "SCALE = 2"), helper))
+        self.assertTrue(repeats("helper.h5", rule, helper.replace("[0]", "[-1] + 1")))
+
+    def test_a_further_value_of_a_parameter_keeps_the_other_runs(self):
+        from sklearn.linear_model import Ridge
+
+        class Logged(Ridge):
+            def fit(self, x, y):
+                with open(log, "a") as file:
+                    print(repr(self.alpha), file=file)
+                return super().fit(x, y)
+        log = os.path.abspath("fits.log")
+        frame = pandas.DataFrame({"x": [i * i % 7 + .5 for i in range(20)], "y": [i / 3 for i in range(20)]})
+        scenario = {"validators": 1, "protocol": "none", "predictor": Logged(),
+                    "workload": {"kind": "readings", "data": frame, "target": "y"}}
+        first = synod.run(scenario, sweep={"predictor.alpha": [0.01, 10]})
+        synod.run(scenario, sweep={"predictor.alpha": [0.01, 10, 100]}, reuse=first)
+        self.assertEqual([Path(log).read_text().split().count(alpha) for alpha in ("0.01", "10", "100")], [1, 1, 1])
 
     def test_a_keyword_that_replaces_a_dict_names_its_lost_keys(self):
         with self.assertWarnsRegex(synod.Note, "network.latency falls back to its default"):
