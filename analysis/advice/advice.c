@@ -48,8 +48,7 @@ static bool only_explains_speed(const struct summary *summary, const char *recor
 
 static bool tells_of_share(const char *record)
 {
-	return words_have(record, "default-wait") || words_have(record, "default-suspected") ||
-		words_have(record, "try-defaults");
+	return words_have(record, "default-wait") || words_have(record, "default-suspected");
 }
 
 void advice_fit_to_table(const struct summary *summary, bool is_default, struct note_list *notes)

@@ -26,7 +26,7 @@ TEST(a_run_accounts_for_its_timers)
 	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD show s.h5 --csv | tail -1", 0,
 		"workload.deadline:waited=98 ");
 	expect("cat said", 0, "note: up to 100 % of the latency waited for the default `workload.deadline` (2 s)\n");
-	expect("grep -c 'effect SCENARIO --defaults' said", 0, "1");
+	expect("grep 'effect SCENARIO --defaults' said", 1, NULL);
 	expect("$SYNOD show s.h5 --summary", 0, "the default `workload.deadline` (2 s)");
 	expect("$SYNOD show s.h5 --summary --kpi latency_p99_s", 0, "the default `workload.deadline` (2 s)");
 	expect("$SYNOD show s.h5 --summary --kpi messages_per_item | grep -c '^note.*default'", 1, "0");
@@ -386,20 +386,29 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 TEST(the_legend_has_the_unstated_quorum_and_strengths)
 {
 	static const char line[] =
-		"\nby default: `aggregator` median; `workload.quorum` 9 of 13; alie `z` 0.253; `protocol.batch_delay` 0 s; pgd `epsilon` 0.1; targeted `factor` 1.5; targeted `threshold` 1\n";
+		"\nby default: `aggregator` median; `workload.quorum` 9 of 13; alie `z` 0.253; `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load); pgd `epsilon` 0.1; targeted `factor` 1.5; targeted `threshold` 1\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
 	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, line);
 	expect("$SYNOD show s.h5 --summary", 0, line);
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
-		"By default: aggregator median; workload.quorum 9 of 13; alie z 0.253; protocol.batch\\_delay 0 s.");
+		"By default: aggregator median; workload.quorum 9 of 13; alie z 0.253; protocol.batch\\_delay 0 s; protocol.window auto (batches grow with the load).");
 	expect("$SYNOD run s.yaml -q --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
-		"\nby default: `aggregator` median; `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...; `protocol.batch_delay` 0 s\n");
+		"\nby default: `aggregator` median; `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...; `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load)\n");
 	only_first_says("",
-		"--set aggregator=median --set workload.quorum=9 --set protocol.batch_delay=0s --set 'sweep={attacks.0.z: [0, 1]}'",
+		"--set aggregator=median --set workload.quorum=9 --set protocol.batch_delay=0s --set protocol.window=9 --set 'sweep={attacks.0.z: [0, 1]}'",
 		"by default:");
 	only_first_says("", "--set attacks.0.kind=targeted --set attacks.0.offset=1", "`factor`");
+}
+
+TEST(the_legend_has_the_window_and_after_faults_the_timeout_of_clients)
+{
+	write_file("s.yaml",
+		"validators: 5\nprotocol: raft\nworkload: requests\nstop: {items: 2}\nfaults: [{kind: crash, nodes: [4]}]\n");
+	only_first_says("", "--set protocol.window=8", "`protocol.window` auto");
+	only_first_says("", "--set 'faults=[]'", "`workload.client_timeout` 500 ms");
+	only_first_says("--set protocol=hotstuff", "--set protocol=none", "`workload.client_timeout`");
 }
 
 TEST(the_legend_has_only_an_aggregator_and_a_threshold_that_act)
@@ -421,8 +430,8 @@ TEST(the_legend_has_the_batching_the_tolerated_error_and_the_clients_region)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 2}\n"
 		"network: {latency: {kind: regions, matrix: aws, place: [us-east-1, eu-west-1]}}\n");
-	only_first_says("", "--set 'network.clients.regions=[us-east-1]'",
-		"by default: `network.clients` in the region of validator 0");
+	only_first_says(
+		"", "--set 'network.clients.regions=[us-east-1]'", "`network.clients` in the region of validator 0");
 	only_first_says("--set workload.clients=4", "--set network.latency=2ms", "regions in turn");
 }
 
