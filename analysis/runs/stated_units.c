@@ -9,14 +9,17 @@
 #include <string.h>
 
 #define LAST_WORDS "%|ns|us|µs|ms|s|kb|mb|kib|mib|g|kg"
-#define COUNTED "1|tx|txs|txn|txns|req|reqs|op|ops|item|items|request|requests|msg|msgs"
+#define COUNTED \
+	"1|tx|txs|txn|txns|req|reqs|op|ops|item|items|request|requests|msg|msgs|message|messages|" \
+	"transaction|transactions|operation|operations|decision|decisions|parcel|parcels"
+#define MULTIPLES "hundred|hundreds|thousand|thousands|million|millions|billion|billions"
 
 /* A unit may be per second, as in "ktx/s", or per item, as in "kB per request". Its size is NaN if it is unknown. */
 static struct heading_unit unit_of(const char *word)
 {
 	const struct heading_unit unknown = {"", UNIT_OTHER, NAN}, *unit = unit_spelled(word);
 	if (unit != NULL) {
-		return *unit;
+		return strcmp(word, "US") == 0 ? unknown : *unit;
 	}
 	if (strcmp(word, "B") == 0 || cell_is_one_of(word, "probability")) {
 		return *heading_unit(word[0] == 'B' ? "bytes" : "share");
@@ -37,7 +40,10 @@ static struct heading_unit unit_of(const char *word)
 	}
 	const bool is_thousand = above[0] == 'k' && cell_is_one_of(above + 1, COUNTED);
 	const bool is_noun = above[0] != 'k' && above[strspn(above, "abcdefghijklmnopqrstuvwxyz")] == '\0';
-	if (!is_thousand && !is_noun && !cell_is_one_of(above, COUNTED)) {
+	/* Another word may stand for a multiple, so it is trusted only where the time asks for a conversion. */
+	const bool is_trusted = above[0] == '\0' ||
+		(is_noun && time->size != heading_unit("s")->size && !cell_is_one_of(above, MULTIPLES));
+	if (!is_thousand && !is_trusted && !cell_is_one_of(above, COUNTED)) {
 		return unknown;
 	}
 	return (struct heading_unit){"1/s", UNIT_RATE, (is_thousand ? 1e3 : 1) * heading_unit("s")->size / time->size};

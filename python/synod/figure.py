@@ -53,8 +53,6 @@ def block_frame(block: str, labels: Sequence[str]) -> pandas.DataFrame:
         comment = comment.replace(label, label.translate(HIDE))
     rows = [[float(cell) if re.fullmatch(r"[-+.]*\d[-+.\de]*|-?nan|-?inf", cell, re.IGNORECASE) else cell.strip('"')
              for cell in re.findall(r'"[^"]*"|\S+', line)] for line in lines if line.strip()]
-    if len(lines) == 1 and re.fullmatch(r"0( NaN)+( 0| NaN)*", lines[0]) and "x, " in comment:
-        rows = []  # gnuplot needs a row in the block of a missing bar or box
     names, _, group = comment[2:].partition("; ") if ": " not in comment.partition("; ")[0] else (comment[2:], "", "")
     series, _, names = names.rpartition(": ")
     quantity, _, group = (series.partition(": ") if series else ("", "", group))
@@ -66,6 +64,8 @@ def block_frame(block: str, labels: Sequence[str]) -> pandas.DataFrame:
     frame.columns = [column.translate(SHOW) for column in columns[:frame.shape[1]]]
     frame.insert(0, "group", " ".join(group.translate(SHOW).split()))
     frame.insert(0, "series", quantity.rstrip(": ").translate(SHOW))
+    if len(lines) == 1 and re.fullmatch(r"0( NaN)+( 0| NaN)*", lines[0]) and "x, " in comment:
+        return frame[:0]  # gnuplot needs a row in the block of a missing bar or box
     return frame
 
 
@@ -122,7 +122,10 @@ class Figure:
         frames, axes, group = [], dict[str, dict[int, str]](), ""
         for at, block in enumerate(self._numbers.split("\n\n\n")):
             axes, group = panels.get(at, axes), groups.get(at, group)
-            if not block.strip() or len(frame := block_frame(block, labels)) == 0:
+            if not block.strip():
+                continue
+            if len(frame := block_frame(block, labels)) == 0:
+                frames.append(frame)  # its columns stay
                 continue
             frame["group"] = unshortened(group or frame["group"].iloc[0], self._script)
             for column, (axis, names) in zip(frame.columns[2:], axes.items()):  # the places come first

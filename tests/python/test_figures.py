@@ -134,6 +134,22 @@ class Units(Case):
             result = synod.run(SMALL, faults=faults, zip=keys)
             numpy.testing.assert_allclose(result.plot("cost", kpi=LATENCY).data["mean"], 1e3 * result.runs[LATENCY])
 
+    def test_doubtful_units_get_a_note(self):
+        for kpi, label in (LATENCY, "Delay (US)"), ("throughput_per_s", "Rate (millions/s)"):
+            with self.assertWarnsRegex(synod.Note, "unit"):
+                requests().plot("line", kpi=kpi, x="validators", ylabel=label)
+
+    def test_a_curve_marks_the_end_of_its_first_run(self):
+        slowed = synod.run(SMALL, attacks=[{"kind": "slow-primary", "count": 3, "delay": "100 ms"}], protocol="raft",
+                           stop={"items": 100}, replications=12, record=["series"])
+        self.assertIn("remaining", slowed.plot("series").svg)
+        self.assertNotIn("remaining", requests().plot("series").svg)
+
+    def test_few_runs_keep_the_columns_of_boxes(self):
+        data = stalled().plot("box", kpi="messages").data
+        self.assertEqual(list(data.columns[2:10]), ["x", "low", "q1", "median", "q3", "high", "replications", "value"])
+        self.assertTrue(data["median"].isna().all() and data["value"].notna().all())
+
     def test_weights(self):
         bars = weights().plot("cost", kpi="mae", ylabel="Error (g)", where={"scorer": "none"}).data
         expected = means(weights(), "mae", "scorer", "aggregator")["none"]
