@@ -31,3 +31,6 @@ executable('synod_planted', objects: synod.extract_all_objects(recursive: false)
   link_with: [libprotocols_planted, libsim_planted, libbuiltin, libarchives, libadvice, libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libsim,
     libanalysis, libresults],
   dependencies: [gsl, threads, hdf5, xxhash, sleef, yaml, jansson, lua, libm], export_dynamic: true, build_by_default: false)
+# `./dev measure planted variants` searches these changes.
+test('soak/variants', find_program('unsafe.py'), args: '--check', suite: 'soak', timeout: 120,
+  env: {'SYNOD': synod.full_path()}, depends: synod)

@@ -9,7 +9,8 @@
 #   python [CHECKOUT]  measures the Python package beside NumPy, scikit-learn and another version's checkout
 #   training PYTHON [CASE ...]  measures large trainings beside NumPy 2 with OpenBLAS, which this Python must have
 #   mutants [PATH ...]  plants 100 small random faults in C files, and names those that no test notices; see --help
-#   planted [PROTOCOL [BUG]]  tells which planted bugs a search of 30,000 schedules finds, with three seeds
+#   planted [PROTOCOL [BUG]]  tells which planted bugs a search of 30,000 schedules finds, with three seeds;
+#       `planted variants [SEED [BUG ...]]` searches twelve unsafe changes to copies of PBFT and Raft
 #   flaws [NAME ...]  the same for the flawed scripts in scenarios/lua/flaws/; also searches the corrected scripts
 
 # shellcheck shell=sh disable=SC2154 # ./dev sets the lists of packages, and defines the other functions
@@ -94,6 +95,10 @@ mutants)
 	;;
 planted)
 	build
+	if [ "${2:-}" = variants ]; then
+		shift 2
+		exec env SYNOD="$PWD/build/synod" tests/soak/unsafe.py "$@"
+	fi
 	compile build tests/soak/test_planted
 	build/tests/soak/test_planted "${2:-all}" "${3:-all}" 30000 2>&1 | grep ' in .*: '
 	;;

@@ -1,0 +1,88 @@
+#!/usr/bin/env python3
+"""Searches twelve unsafe changes to PBFT and Raft with the command that `synod new --like` prints.
+
+    unsafe.py [SEED [BUG ...]]    prints the first failing run of each change, or of the copies with the bug 0
+    unsafe.py --check             tests quickly that new messages are attacked, and that undescribed ones are named
+
+$SYNOD is the program, and unsafe.diff has the changes.
+"""
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+CHANGES = {
+    "pbft": {1: "backups trust the primary's certificate of commits", 2: "a new view's view changes are not checked",
+             3: "a commit states its own weight", 4: "any replica's pre-prepare is accepted",
+             5: "the quorum is 2f + 1 for every n", 6: "votes are weighted by local reputation",
+             7: "votes count whatever their digest", 8: "there is no commit phase", 0: "nothing has changed"},
+    "raft": {9: "a restart forgets the vote", 10: "a priority overrides the check of logs",
+             11: "old terms are committed by counting", 12: "the leader answers reads locally",
+             0: "nothing has changed"}}
+DIFF = Path(__file__).resolve().with_name("unsafe.diff")
+
+
+def synod(*words):
+    done = subprocess.run([os.environ["SYNOD"], *words], capture_output=True, text=True, check=False)
+    assert done.returncode in (0, 1), done.stderr
+    return done.stdout
+
+
+def make_copies():
+    """Returns the printed commands that build and search each copy."""
+    printed = {name: synod("new", f"my-{name}", "--kind", "protocol", "--like", name).split("`") for name in CHANGES}
+    subprocess.run(["git", "apply", DIFF], check=True)
+    return {name: (words[1].split(" && ")[0], words[3].split()[1:]) for name, words in printed.items()}
+
+
+def measure(seed, bugs):
+    for name, (build, search) in make_copies().items():
+        subprocess.run(build, shell=True, check=True)
+        for bug in (bug for bug in CHANGES[name] if not bugs or bug in bugs):
+            result = json.loads(synod(*search, f"--set=protocol.bug={bug}", f"--seed={seed}", "--json", "--force"))
+            found = [f"{one['invariant']} in run {one['first_run']}" for one in result["findings"] if not one["is_note"]]
+            print(f"seed {seed}, {name} {bug} ({CHANGES[name][bug]}): {', '.join(found) or 'nothing found'}", flush=True)
+
+
+def rename_votes():
+    """With the bug 13, votes travel under two new kinds, and nothing else changes."""
+    for path, old, new in [
+            ("my-pbft/normal.c", "\tif (BUG(3) && kind == PBFT_COMMIT)",
+             "if (BUG(13)) message->kind += 20;\nif (BUG(3) && kind == PBFT_COMMIT)"),
+            ("my-pbft/pbft.c", "\tcase PBFT_DECIDE:", "case PBFT_PREPARE + 20: case PBFT_COMMIT + 20: {"
+             "struct message vote = *message; vote.kind -= 20; receive(node, &vote); break; }\ncase PBFT_DECIDE:")]:
+        assert old in Path(path).read_text()
+        Path(path).write_text(Path(path).read_text().replace(old, new))
+
+
+def check():
+    commands = make_copies()
+    rename_votes()
+    for build, _ in commands.values():
+        subprocess.run(f"{build} -O0 -DUNDESCRIBED", shell=True, check=True)
+    for name, bug, named in [("pbft", 0, None), ("raft", 0, None), ("pbft", 1, "message kind 14"),
+                             ("pbft", 3, "commit.extra")]:
+        said = synod(*commands[name][1], f"--set=protocol.bug={bug}", "--runs=3")
+        warning = re.search(r"warning: .*message_fields.c in a copy\): (.*?) in my-", said, re.S)
+        assert "Nothing was found" in said and (warning and warning[1]) == named, said
+    Path("votes.yaml").write_text(json.dumps({
+        "validators": 10, "workload": "requests", "network": {"latency": {"kind": "exponential", "mean": "10 ms"}},
+        "stop": {"items": 200}, "sweep": {"attacks": [[], [{"kind": "withhold", "nodes": [1, 2, 3]}]],
+                                          "protocol": ["pbft", {"kind": "my-pbft", "bug": 13}]}}))
+    synod("run", "votes.yaml", "--module", "my-pbft.so", "-o", "votes.h5")
+    honest, _, original, renamed = map(float, re.findall(r'"latency_mean_s": ([^,]*)', synod("show", "votes.h5", "--json")))
+    print(f"Under `withhold`, PBFT takes {original:.4f} s, and {renamed:.4f} s with renamed votes.")
+    assert renamed == original > 1.5 * honest
+    print("[  PASSED  ] 2 test(s).")
+
+
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory() as folder:
+        os.chdir(folder)
+        if sys.argv[1:] == ["--check"]:
+            check()
+        else:
+            measure(int(sys.argv[1]) if sys.argv[1:] else 1, [int(bug) for bug in sys.argv[2:]])
