@@ -4,24 +4,27 @@
 #include "base/memory.h"
 #include "study_keys.h"
 
+#include <stdlib.h>
 #include <string.h>
 
-#define KEYS_MAX 32
-#define VALUES_MAX 3 /* of one key; dots stand for further ones */
+#define KEYS_MAX 64
+#define VALUES_MAX 3   /* of one key; dots stand for further ones */
+#define COUNTS_MAX 100 /* the same for the numbers of attackers, which no column shows */
 #define WORDS_BYTES 120
 
 struct unstated_key {
-	char name[WORDS_BYTES], values[VALUES_MAX + 1][WORDS_BYTES];
+	char name[WORDS_BYTES], values[COUNTS_MAX + 1][WORDS_BYTES];
 	size_t n_values;
 };
 
 static void add_value(struct unstated_key keys[KEYS_MAX], const char *name, const char *value)
 {
+	const size_t n_max = strstr(name, "`count: f`") != NULL ? COUNTS_MAX : VALUES_MAX;
 	struct unstated_key *key = keys;
 	while (key < keys + KEYS_MAX && key->n_values > 0 && strcmp(key->name, name) != 0) {
 		key++;
 	}
-	if (key == keys + KEYS_MAX || key->n_values > VALUES_MAX) {
+	if (key == keys + KEYS_MAX || key->n_values > n_max) {
 		return;
 	}
 	for (size_t i = 0; i < key->n_values; i++) {
@@ -30,13 +33,13 @@ static void add_value(struct unstated_key keys[KEYS_MAX], const char *name, cons
 		}
 	}
 	snprintf(key->name, WORDS_BYTES, "%s", name);
-	snprintf(key->values[key->n_values], WORDS_BYTES, "%s", key->n_values < VALUES_MAX ? value : "...");
+	snprintf(key->values[key->n_values], WORDS_BYTES, "%s", key->n_values < n_max ? value : "...");
 	key->n_values++;
 }
 
 char *unstated_line(const struct frame *frame, const bool *omitted, bool with_backticks)
 {
-	struct unstated_key keys[KEYS_MAX] = {0};
+	struct unstated_key *keys = memory_zeroed(KEYS_MAX, sizeof(*keys));
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		if (frame->point[row] != row || (omitted != NULL && omitted[frame_point_number(frame, row)])) {
 			continue;
@@ -64,5 +67,6 @@ char *unstated_line(const struct frame *frame, const bool *omitted, bool with_ba
 		}
 	}
 	fclose(out);
+	free(keys);
 	return text;
 }

@@ -22,6 +22,8 @@ void diagnostics_json(const struct diagnostics *diagnostics, struct json *json);
  * and without comments. */
 void scenario_json(const struct scenario_file *file, size_t point, struct json *json);
 
+/* Is the key at this dotted path written as this word? */
+bool scenario_says(const struct scenario_file *file, size_t point, const char *path, const char *word, bool if_absent);
 /* Is the key at this dotted path `auto`, or not given? */
 bool scenario_leaves_auto(const struct scenario_file *file, size_t point, const char *path);
 
