@@ -129,13 +129,35 @@ double unit_ratio(const char *from, const char *to)
 	return strcmp(measures[0], measures[1]) == 0 ? sizes[0] / sizes[1] : (double)NAN;
 }
 
+/* Programs that load and save YAML write the first word of a row in place of the others. */
+static const char *const synonyms[][3] = {{"true", "on", "yes"}, {"false", "off", "no"}};
+
+/* The length of the whole word at the start of the text, if it is one of these. Otherwise 0. */
+static size_t synonym_length(const char *text, const char *const words[3])
+{
+	const size_t n = strcspn(text, ",]}");
+	for (size_t i = 0; i < 3; i++) {
+		if (strlen(words[i]) == n && strncmp(text, words[i], n) == 0) {
+			return n;
+		}
+	}
+	return 0;
+}
+
 static bool equal_without_blanks(const char *text, const char *value)
 {
 	text = strcmp(text, "[]") == 0 ? "none" : text;
 	value = strcmp(value, "[]") == 0 ? "none" : value;
-	for (;; text++, value++) {
+	for (char before = ':';; before = *text++, value++) {
 		text += strspn(text, " ");
 		value += strspn(value, " ");
+		for (size_t i = 0; i < 2 && strchr(":[,", before) != NULL; i++) {
+			const size_t n_text = synonym_length(text, synonyms[i]), n_value = synonym_length(value, synonyms[i]);
+			if (n_text > 0 && n_value > 0) {
+				text += n_text;
+				value += n_value;
+			}
+		}
 		if (*text != *value || *text == '\0') {
 			return *text == *value;
 		}

@@ -55,6 +55,8 @@ def scenario_seeds(work: Path) -> list[bytes]:
     parts = [part.encode() for page in sorted(SOURCE.glob("docs/**/*.md"))
              for part in re.findall(r"^```yaml.*?\n(.*?)^```", page.read_text(), re.M | re.S)]
     parts += [expand(part) for part in literals(r"tests/scenarios/\w+") if re.match(r"\w+:[ \\]", part)]
+    parts += [b"x-a: &a {kind: silent, count: f}\nx-b: &b {from: &t 1 s}\nattacks: [*a, {<<: [*b, *a], until: *t}]\n",
+              b"sweep: {attacks: [[{kind: silent, nodes: &n !!python/tuple [1]}], [{kind: twins, nodes: *n}]]}\n"]
     needed = {b"validators:": b" 4\n", b"protocol:": b" pbft\n", b"workload:": b" requests\n"}
     seeds += [b"".join(key + value for key, value in needed.items() if b"\n" + key not in b"\n" + part) + part
               for part in parts]

@@ -52,12 +52,12 @@ TEST(test_yaml_errors)
 
 TEST(test_aliases)
 {
-	char *errors = read_wrong("a: &a [x, x, x]\nb: &b [*a, *a, *a]\nc: [*b, *b]\n<<: *b\n");
-	assert_non_null(strstr(errors, "t.yaml:1:4: error: a scenario must not contain anchors: &a"));
-	assert_non_null(strstr(errors, "t.yaml:2:8: error: a scenario must not contain aliases: *a"));
-	assert_non_null(strstr(errors, "t.yaml:3:9: error: a scenario must not contain aliases: *b"));
-	assert_non_null(strstr(errors, "t.yaml:4:1: error: a scenario must not contain merge keys (`<<`)"));
-	free(errors);
+	expect_error("a: [*b]\nb: &b 1\n",
+		"t.yaml:1:5: error: the alias *b has no anchor: write &b before an earlier value, or put quotes around a text");
+	expect_error("a: &a 1\nb: &a {c: *a}\n",
+		"t.yaml:2:11: error: the alias *a stands inside its own anchor, so its value would never end");
+	const char merged[] = "x-a: &a [1]\nstop: {<<: *a}\n";
+	expect_part(merged, strlen(merged), "t.yaml:2:8: error: `<<` takes a map or a list of maps");
 	/* Nine levels of nine: a billion laughs, if it were expanded. */
 	char bomb[2000];
 	size_t n = (size_t)snprintf(bomb, sizeof(bomb), "a0: &a0 x\n");
@@ -68,7 +68,7 @@ TEST(test_aliases)
 		}
 		n += (size_t)snprintf(bomb + n, sizeof(bomb) - n, "]\n");
 	}
-	expect_part(bomb, n, "error: a scenario must not contain aliases");
+	expect_part(bomb, n, "written out, the scenario has more than 1000000 bytes or 64 levels");
 }
 
 TEST(test_tags_documents_keys)
