@@ -51,6 +51,7 @@ studies_sources = files(
   'new_study/convergence.c',
   'new_study/draft.c',
   'new_study/probability_groups.c',
+  'new_study/features.c',
   'new_study/roles.c',
   'new_study/stated_types.c',
   'new_study/study.c',
