@@ -7,6 +7,8 @@
 # Neighbours:
 #   with a tolerance of 5 %: --set workload.tolerance=0.05
 #   with all predictions: --set workload.quorum=n
+#   with the model alone: --set workload.volumetric=off
+#   with a noise of 2 % in the density: --set workload.volumetric=off --set workload.density_sd=0.02
 #
 # Searches, with the options of `synod explore`:
 #   three attackers: --worst corruption_rate --liars 3 --runs 400 --set 'sweep={aggregator: [median]}' --set 'zip={protocol: [none]}' --set 'predictor={kind: linear, train: 300}'

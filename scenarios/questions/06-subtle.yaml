@@ -8,6 +8,9 @@
 #   with all ten predictions: --set workload.quorum=n --set 'sweep={scorer: [mad, z-score], attacks.0.epsilon: [0.003, 0.03, 0.1]}'
 #   with one attacker among 31 validators: --set validators=31 --set attacks.0.count=1 --set replications=10 --set 'sweep={scorer: [mad, z-score], attacks.0.epsilon: [0.003, 0.03, 0.1]}'
 #
+# Neighbours:
+#   with the model alone: --set workload.volumetric=off --set 'sweep={scorer: [mad, z-score], attacks.0.epsilon: [0.003, 0.03, 0.1]}'
+#
 # Searches, with the options of `synod explore`:
 #   three attackers: --worst mae --liars 3 --runs 400 --set protocol=none --set 'sweep={scorer: [mad]}'
 title: Detection of subtle attacks

@@ -7,6 +7,9 @@
 #   with four validators: --set validators=4 --set replications=20
 #   with half the threshold: --set monitor.threshold=6
 #   with twice the threshold: --set monitor.threshold=24
+#
+# Neighbours:
+#   with the model alone: --set workload.volumetric=off
 title: Detection of drift
 seed: 31
 replications: 10
