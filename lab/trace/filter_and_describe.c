@@ -193,16 +193,20 @@ const char *trace_timer_name(const struct protocol *protocol, unsigned timer)
 
 const char *trace_protocol_name(const struct scenario *scenario)
 {
-	const struct plugin_value *protocol = &scenario->protocol;
+	return trace_plugin_name(&scenario->protocol);
+}
+
+const char *trace_plugin_name(const struct plugin_value *value)
+{
 	const char *path = NULL;
-	for (const struct param *param = protocol->plugin->params; param != NULL && param->name != NULL && path == NULL;
+	for (const struct param *param = value->plugin->params; param != NULL && param->name != NULL && path == NULL;
 		 param++) {
-		if (param->kind == PARAM_PATH && protocol->plugin->from_file != NULL) {
-			path = *(const char *const *)(const void *)((const char *)protocol->settings + param->offset);
+		if (param->kind == PARAM_PATH && value->plugin->from_file != NULL) {
+			path = *(const char *const *)(const void *)((const char *)value->settings + param->offset);
 		}
 	}
 	if (path == NULL) {
-		return protocol->plugin->name;
+		return value->plugin->name;
 	}
 	return strrchr(path, '/') == NULL ? path : strrchr(path, '/') + 1;
 }

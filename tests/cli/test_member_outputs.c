@@ -128,3 +128,13 @@ TEST(the_template_removes_the_attackers_and_travels_in_an_archive)
 		0, "2:2 2:5\n");
 	expect("$SYNOD pack own.h5 -o own.zip && rm own.lua study.yaml && $SYNOD verify own.zip", 0, NULL);
 }
+
+TEST(a_search_names_a_rule_that_never_acted)
+{
+	write_file("never.lua", "function review() return false end\n");
+	write_file("turn.lua",
+		"function review(_, context) local m = context.members; table.insert(m, table.remove(m, 1)); return m end\n");
+	write_file("rules.yaml",
+		"validators: 4\nprotocol: raft\nworkload: dimweight\nstop: {items: 20}\nsweep: {membership: [turn.lua, never.lua]}\n");
+	expect("$SYNOD explore rules.yaml --runs 30 -q", 0, "never changed the members (1 of 2): never.lua at point 1");
+}
