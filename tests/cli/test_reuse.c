@@ -214,13 +214,16 @@ TEST(a_checked_guess_keeps_the_runs)
 		"1 of 1 runs are reused");
 }
 
-TEST(another_search_deletes_no_run)
+TEST(a_search_deletes_only_the_runs_of_another_search)
 {
 	write_file("search.yaml",
 		REQUESTS "protocol: raft\nsweep: {network.latency: {from: 1 ms, to: 64 ms, step: 1 ms}}\n"
 				 "search: {largest: network.latency, while: latency_mean_s < 30 ms}\n");
 	expect(
 		RUN "search.yaml --force -o all.h5 && " RUN "search.yaml --set replications=2 -o all.h5", 0, "runs are reused");
-	expect(RUN "search.yaml --set replications=2 --set 'search.while=latency_mean_s < 200 ms' -o all.h5", 2,
-		"would leave out");
+	expect(RUN "search.yaml --set replications=2 --set 'search.while=latency_mean_s < 200 ms' -o all.h5", 0,
+		"only the earlier search needed are removed");
+	expect("grep -v ^search search.yaml >whole.yaml && " RUN "whole.yaml --force -o all.h5 && " RUN
+		   "search.yaml -o all.h5",
+		2, "--force");
 }
