@@ -8,7 +8,7 @@ ALL_TESTS_WITH(make_folder, remove_folder);
 TEST(aliases_and_merged_keys_are_copies)
 {
 	write_file("short.yaml",
-		"x-slow: &slow {kind: pbft, batch: 1, view_timeout: 300ms}\nx-late: &late {batch: 2, batch_delay: 3 ms}\n"
+		"x-slow: &slow {kind: pbft, batch: 1, view_timeout: 300 ms}\nx-late: &late {batch: 2, batch_delay: 3 ms}\n"
 		"validators: &n 4\nworkload: {kind: requests, clients: *n}\nstop: {items: 9}\nliveness_bound: false\n"
 		"attacks:\n- kind: silent\n  nodes: &id001 !!python/tuple\n  - 0\nfaults: [{kind: crash, nodes: *id001}]\n"
 		"sweep: {protocol: [*slow, {<<: [*late, *slow], view_timeout: 200 ms}]}\n");
@@ -48,6 +48,6 @@ TEST(f_attackers_at_each_size)
 	expect("$SYNOD show f.h5 --summary", 0, "`count: f` under pbft is 1 of 4, 2 of 8, 5 of 16, 10 of 32");
 	expect("$SYNOD show f.h5 --latex", 0, "count: f under raft is 1 of 4, 3 of 8, 7 of 16, 15 of 32");
 	expect("$SYNOD run f.yaml --set faulty=1", 0, "under raft is 1 of 4, 1 of 8, 1 of 16, 1 of 32");
-	expect("$SYNOD check f.yaml --set protocol=none", 2,
+	expect("$SYNOD check f.yaml --set protocol=none", 1,
 		"which is 0 for none with 4 validators: state `faulty` or a number");
 }

@@ -127,7 +127,7 @@ TEST(a_timeout_of_clients_is_named_only_if_the_proposer_lacked_the_request)
 	write_file("s.yaml",
 		"validators: 5\nworkload: {kind: requests, arrivals: 10 /s}\nstop: {time: 8 s}\n"
 		"faults: [{kind: crash, nodes: [0], from: 2 s}]\n");
-	expect("$SYNOD run s.yaml -q --set protocol=qbft >said 2>&1 && grep -c client_timeout said", 1, "0\n");
+	expect("$SYNOD run s.yaml -q --set protocol=qbft >said 2>&1 && grep -c 'note: .*client_timeout' said", 1, "0\n");
 	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0, "waited for the default `workload.client_timeout`");
 }
 

@@ -9,9 +9,9 @@ TEST(only_linear_needs_more_rows_than_features)
 	expect(
 		"awk 'BEGIN { print \"a,b,c,d,e,y\"; for (i = 0; i < 24; i++) { for (j = 1; j < 6; j++) printf(\"%f,\", sin(i * j)); "
 		"print cos(i) } }' >t.csv; $SYNOD check t.yaml",
-		2, "use `ridge` in place of `linear`");
+		1, "use `ridge` in place of `linear`");
 	prints(KPI_OF("decided", "--set 'sweep={predictor: [ridge, gp, mlp]}'"), "12 12 12");
-	expect("$SYNOD check t.yaml --set 'predictor={kind: ensemble, of: [ridge, linear]}'", 2, "too few rows to train");
+	expect("$SYNOD check t.yaml --set 'predictor={kind: ensemble, of: [ridge, linear]}'", 1, "too few rows to train");
 }
 
 TEST(a_new_study_shuffles_all_but_time_series)
@@ -68,6 +68,6 @@ TEST(the_legend_names_the_assumptions_of_parcels)
 		"(echo length,width,height,weight; seq 40 | awk '{ print $1 + 9 \",\" $1 % 7 + 9 \",\" $1 % 5 + 9 \",\" $1 % 3 + 1 }') >p.csv; "
 		"$SYNOD run t.yaml --set workload.data=p.csv",
 		0, "`workload.density_sd`");
-	expect("$SYNOD check t.yaml --set workload.data=p.csv --set workload.unexplained_sd=0.1", 2,
+	expect("$SYNOD check t.yaml --set workload.data=p.csv --set workload.unexplained_sd=0.1", 1,
 		"would change the true weights");
 }

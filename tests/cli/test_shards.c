@@ -108,8 +108,11 @@ TEST(as_many_as_needed)
 		0, NULL);
 	/* A plain sweep of the same becomes one. */
 	expect(
-		"$SYNOD run until.yaml -q -o e.h5 --set replications=12 && $SYNOD run until.yaml -q -o e.h5 && cmp u1.h5 e.h5",
-		0, "36 of 180 runs are reused");
+		"$SYNOD run until.yaml -q -o e.h5 --set replications=2 && $SYNOD run until.yaml -q -o e.h5 && cmp u1.h5 e.h5",
+		0, "6 of 180 runs are reused");
+	expect("$SYNOD run until.yaml -q -o pilot.h5 --set replications=12 && "
+		   "$SYNOD run until.yaml -q --reuse pilot.h5 -o next.h5 && cmp u1.h5 next.h5",
+		0, "runs are reused");
 	expect("$SYNOD run until.yaml --set replications.until.kpi=latency", 2, "did you mean 'latency_mean_s'?");
 	if (getenv("MODULE") != NULL && system("command -v mpirun >/dev/null") == 0) {
 		expect(MPIRUN "-n 2 $SYNOD run until.yaml -q -o ur.h5 && cmp u1.h5 ur.h5", 0, NULL);

@@ -136,7 +136,7 @@ class Units(Case):
 
     def test_doubtful_units_get_a_note(self):
         for kpi, label in (LATENCY, "Delay (US)"), ("throughput_per_s", "Rate (millions/s)"):
-            with self.assertWarnsRegex(synod.Note, "unit"):
+            with self.assertWarnsRegex(synod.Note, "the axis .* shows"):
                 requests().plot("line", kpi=kpi, x="validators", ylabel=label)
 
     def test_a_curve_marks_the_end_of_its_first_run(self):

@@ -123,7 +123,7 @@ TEST(what_was_learned_and_seen)
 		for (int j = 0; j < FEATURES; j++) {
 			output += fits[node][j + 1] * x[j];
 		}
-		double value = workload->value(NULL, x, output);
+		double value = workload->value(scenario_point(outcome->study->file, 0)->workload.settings, x, output);
 		assert_true(fabs(value - honest[item][node]) <= 1e-8 * value);
 		assert_true(fabs(output - real_at(outcome, TABLE_OBSERVATIONS, row, "target")) < 1);
 	}
