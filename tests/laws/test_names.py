@@ -2,8 +2,8 @@
 """The law of names: long names and lists neither join nor hide the points of a sweep.
 
 Usage: test_names.py [N [FIRST]]. $SYNOD is the program. A sweep has four values that differ in two places, at two
-sizes. They are names in Latin, Cyrillic or Chinese letters, or lists of faults. Each case pads them at the front, in the
-middle or at the end, to 30, 100 or 5,000 bytes. Every output must still have four names, each with its own mean.
+sizes. They are names in Latin, Cyrillic or Chinese letters, or lists of faults. Each case pads them at the front, in
+the middle or at the end, to 30, 100 or 5,000 bytes. Every output must still have four names, each with its own mean.
 """
 import itertools
 import json

@@ -43,8 +43,10 @@ def measure(seed, bugs):
         subprocess.run(build, shell=True, check=True)
         for bug in (bug for bug in CHANGES[name] if not bugs or bug in bugs):
             result = json.loads(synod(*search, f"--set=protocol.bug={bug}", f"--seed={seed}", "--json", "--force"))
-            found = [f"{one['invariant']} in run {one['first_run']}" for one in result["findings"] if not one["is_note"]]
-            print(f"seed {seed}, {name} {bug} ({CHANGES[name][bug]}): {', '.join(found) or 'nothing found'}", flush=True)
+            found = [f"{one['invariant']} in run {one['first_run']}" for one in result["findings"]
+                     if not one["is_note"]]
+            print(f"seed {seed}, {name} {bug} ({CHANGES[name][bug]}): {', '.join(found) or 'nothing found'}",
+                  flush=True)
 
 
 def rename_votes():
@@ -73,7 +75,8 @@ def check():
         "stop": {"items": 200}, "sweep": {"attacks": [[], [{"kind": "withhold", "nodes": [1, 2, 3]}]],
                                           "protocol": ["pbft", {"kind": "my-pbft", "bug": 13}]}}))
     synod("run", "votes.yaml", "--module", "my-pbft.so", "-o", "votes.h5")
-    honest, _, original, renamed = map(float, re.findall(r'"latency_mean_s": ([^,]*)', synod("show", "votes.h5", "--json")))
+    runs = synod("show", "votes.h5", "--json")
+    honest, _, original, renamed = map(float, re.findall(r'"latency_mean_s": ([^,]*)', runs))
     print(f"Under `withhold`, PBFT takes {original:.4f} s, and {renamed:.4f} s with renamed votes.")
     assert renamed == original > 1.5 * honest
     print("[  PASSED  ] 2 test(s).")
