@@ -552,6 +552,11 @@ bool text_table_print(struct text_table *table, size_t width, FILE *out)
 			layout.same[row * table->n_columns + c] = other;
 		}
 	}
+	/* Further settings are printed like values, so the last of the others must tell the rows apart. */
+	const bool has_more = layout.n_settings < table->n_columns && table->headings[layout.n_settings].kind <= TEXT_NAME;
+	for (size_t row = 0; row < layout.n_rows && has_more; row++) {
+		layout.same[row * table->n_columns + layout.n_settings - 1] = row;
+	}
 	struct sentence list = {0};
 	leave_out_settings(&layout, &list);
 	number_settings(&layout, divide(&layout), &list);

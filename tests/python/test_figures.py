@@ -133,6 +133,8 @@ class Units(Case):
             keys[f"faults.{n - 1}.lasts"] = ["20 ms", "30 ms", "40 ms"]
             result = synod.run(SMALL, faults=faults, zip=keys)
             numpy.testing.assert_allclose(result.plot("cost", kpi=LATENCY).data["mean"], 1e3 * result.runs[LATENCY])
+            table = synod.program.quietly(["show", str(result.path), "--kpi", LATENCY])
+            self.assertTrue(all(value in table for value in ("20 ms", "30 ms", "40 ms")), table)
 
     def test_doubtful_units_get_a_note(self):
         for kpi, label in (LATENCY, "Delay (US)"), ("throughput_per_s", "Rate (millions/s)"):
