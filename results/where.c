@@ -153,7 +153,7 @@ static bool equal_without_blanks(const char *text, const char *value)
 		value += strspn(value, " ");
 		for (size_t i = 0; i < 2 && strchr(":[,", before) != NULL; i++) {
 			const size_t n_text = synonym_length(text, synonyms[i]), n_value = synonym_length(value, synonyms[i]);
-			if (n_text > 0 && n_value > 0) {
+			if (n_text > 0 && n_value > 0 && (*text == synonyms[i][0][0] || *value == synonyms[i][0][0])) {
 				text += n_text;
 				value += n_value;
 			}

@@ -31,6 +31,9 @@ TEST(conditions_take_true_for_on)
 		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 2}\nsweep: {protocol.fast_path: [false, true]}\n");
 	expect(RUN "s.yaml -o s.h5 && $SYNOD show s.h5 --csv --where protocol.fast_path=on | cut -d, -f5 | xargs", 0,
 		"fast_path true\n");
+	expect(RUN
+		"s.yaml --set 'zip={case: [no, off], validators: [4, 5]}' -o s.h5 && $SYNOD show s.h5 --csv --where case=no | wc -l",
+		0, "3\n");
 }
 
 TEST(f_attackers_at_each_size)
@@ -47,7 +50,10 @@ TEST(f_attackers_at_each_size)
 		0, NULL);
 	expect("$SYNOD show f.h5 --summary", 0, "`count: f` under pbft is 1 of 4, 2 of 8, 5 of 16, 10 of 32");
 	expect("$SYNOD show f.h5 --latex", 0, "count: f under raft is 1 of 4, 3 of 8, 7 of 16, 15 of 32");
+	expect("$SYNOD plot f.h5 --kind line --kpi messages --format svg -o figures && grep -h tolerates figures/*.svg", 0,
+		NULL);
 	expect("$SYNOD run f.yaml --set faulty=1", 0, "under raft is 1 of 4, 1 of 8, 1 of 16, 1 of 32");
-	expect("$SYNOD check f.yaml --set protocol=none", 1,
-		"which is 0 for none with 4 validators: state `faulty` or a number");
+	expect("$SYNOD check f.yaml --set 'workload={kind: fltrain, population: 50}' --set attacks.0.kind=sign-flip", 1,
+		"chooses clients");
+	expect("$SYNOD check f.yaml --set protocol=none", 1, "which is 0 for none with 4 validators: state a number");
 }
