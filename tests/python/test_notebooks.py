@@ -159,6 +159,7 @@ class Notebooks(Case):
         with warnings.catch_warnings():
             warnings.simplefilter("ignore", synod.Note)
             study = synod.study(frame, {"seed": 2}, replications=2, truth="real one")
+            study = synod.study(frame, {"seed": 2}, replications=2, truth="real one", reuse=study)
             page = study._repr_html_()
         self.assertEqual(set(study.result.runs.query("case == 'median' and attackers < 2").mae), {.25})
         self.assertEqual(study.claims.result[1], "supported")
