@@ -57,8 +57,9 @@ static enum figure_outcome draw_curves(struct curves *curves, double until_s, st
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
 	static const char *const columns[] = {"time_s", "account", "after"};
-	static const char absent[] = "the file has no reputations (scenario: `scorer: reputation` with `record: [series]`, "
-								 "or `record: [reputation]` in `jobs`)";
+	static const char absent[] =
+		"the file has no reputations (run it again: `scorer: reputation` with `record: [series]`, "
+		"or `record: [reputation]` in `jobs`)";
 	struct curves *curves = job->curves;
 	if (!curves_read(curves, "reputation", columns, 3, 3, error)) {
 		return error->text[0] != '\0' ? FIGURE_FAILED : series_draw_reputations(job, absent, error);

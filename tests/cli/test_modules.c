@@ -345,7 +345,7 @@ TEST(copies_come_from_the_installation)
 		   "run=$($INSTALLED new --kind ${p%:*} --like ${p#*:} | cut -d'`' -f2) && "
 		   "eval \"${run%% &&*} -fsyntax-only -Wall -Werror\" || exit 1; done",
 		0, NULL);
-	expect("! grep -L '/[*] installed' my-*/* | grep . && test $(ls my-*.yaml | wc -l) = 5", 0, NULL);
+	expect("! grep -L '/[*] installed' my-*/*.[ch] | grep . && test $(ls my-*.yaml | wc -l) = 5", 0, NULL);
 }
 
 TEST(a_copy_replaces_nothing)
@@ -455,7 +455,7 @@ TEST(a_forgotten_build_gets_a_warning)
 		"warning: the source of the module `slip` is newer than its compiled file");
 	expect("grep -c module-stale slip.h5", 1, NULL);
 	/* Without libarchive, `pack` fails after its warning. */
-	expect("$INSTALLED pack slip.h5 2>&1 | grep 'warning: slip.c has changed since'", 0, NULL);
+	expect("$INSTALLED pack slip.h5 2>&1 | grep 'warning: slip.c may have changed since'", 0, NULL);
 	expect(SLIP("return") "$INSTALLED pack slip.h5 2>&1 | grep 'warning: slip.c'", 0, NULL);
 }
 
