@@ -58,7 +58,7 @@ def last_runs(build: Path) -> list[dict[str, Any]]:
 
 
 def slowest(build: Path) -> list[str]:
-    runs = sorted(last_runs(build), key=lambda run: -run["duration"])
+    runs = sorted(last_runs(build), key=lambda run: -float(run["duration"]))
     return [f"{run['name']} {run['duration']:.0f} s" for run in runs[:10]]
 
 

@@ -40,7 +40,7 @@ def unshortened(text: str, script: str) -> str:
     pairs = re.findall(r"^# shortened: (.*)\n# whole: (.*)$", script, re.MULTILINE) if "…" in text else []
     if not pairs:
         return text
-    whole = {form: name for shown, name in pairs for form in (" ".join(shown.split()), shown)}
+    whole: dict[str, str] = {form: name for shown, name in pairs for form in (" ".join(shown.split()), shown)}
     return re.sub("|".join(map(re.escape, sorted(whole, key=len, reverse=True))), lambda found: whole[found[0]], text)
 
 
