@@ -52,7 +52,7 @@ TEST(the_figure_comes_first_and_the_rest_is_folded)
 	expect("cat s.html", 0, "<title>Quotes &quot; &amp; &lt;tags&gt;</title>");
 	expect("cat s.html", 0, "</h1><p>Does it matter who &lt;decides&gt;?</p>\n<figure id=\"s0-figure-panels\">");
 	expect("cat s.html", 0, "</figure>\n<p class=\"endings\">Of 18 runs, 18 completed.</p><p>By default: ");
-	expect("grep 'By default: .*</p><details>' s.html", 0, NULL);
+	expect("grep -A 1 'By default: ' s.html", 0, "</p>\n<details>");
 	expect("cat s.html", 0, "scenario</summary>\n<pre>  PBFT   says `yes`</pre>");
 	expect("test $(" VISIBLE("s.html") " | wc -w) -lt 200", 0, NULL);
 	expect("grep -c 's0-figure-series' s.html", 0, "1");
