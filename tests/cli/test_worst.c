@@ -96,6 +96,15 @@ TEST(the_largest_stake_lies)
 		"nodes: [13]");
 }
 
+/* The search always replaces its files, so the user has no --force to leave out. */
+TEST(a_failed_write_gives_no_advice_on_force)
+{
+	write_file("few.yaml", "validators: 4\nprotocol: none\nworkload: dimweight\npredictor: oracle\nstop: {items: 1}\n");
+	expect("mkdir -p few/damage.h5.partial; $SYNOD explore few.yaml --worst mae --liars 1 --runs 4 -q -o few 2> said; "
+		   "! grep -e --force said && cat said",
+		0, "cannot create few/damage.h5.partial");
+}
+
 /* Only two faces keep these validators apart: by 2 * 10 / 4 if the lies go in opposite directions. Raft also needs a leader
  * that equivocates. */
 TEST(lies_get_two_faces)
