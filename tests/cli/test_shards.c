@@ -26,8 +26,8 @@ TEST(shards_make_the_whole)
 {
 	expect("$SYNOD merge -o m.h5 2.h5 0.h5 1.h5 && cmp m.h5 whole.h5", 0, "15 of 15 runs");
 	expect("$SYNOD merge -o m.h5 2.h5 0.h5 1.h5", 0, "results: m.h5");
-	expect("cp m.h5 more.h5; $SYNOD run small.yaml -q -j 1 --set replications=20000 -o more.h5 & "
-		   "while [ ! -s more.h5.journal ] && kill -0 $!; do sleep 0.02; done; kill $!; wait; "
+	expect("cp m.h5 more.h5; $SYNOD run small.yaml -q -j 1 --set replications=20000 -o more.h5 2> said & "
+		   "while ! grep -qs 'runs are reused' said && kill -0 $!; do sleep 0.02; done; kill $!; wait; "
 		   "$SYNOD merge -o more.h5 2.h5 0.h5 1.h5",
 		2, "would replace unfinished work");
 	/* More shards than runs: some have none. */
