@@ -17,7 +17,9 @@ void anchor_set(struct anchors *anchors, const char *name, const struct tree *tr
  * exceeds a limit. */
 static struct tree *copy_tree(struct anchors *anchors, const struct tree *old, unsigned depth)
 {
-	anchors->n_bytes += 2 * depth + (old->text != NULL ? strlen(old->text) : 0);
+	/* In the written-out text, a scalar follows a separator, and each entry of a map has an indented line. */
+	const size_t n_lines = old->kind == TREE_MAP ? old->n + 1 : old->kind == TREE_LIST;
+	anchors->n_bytes += 2 + 2 * n_lines * depth + (old->text != NULL ? strlen(old->text) : 0);
 	if (depth > TREE_DEPTH_MAX || anchors->n_bytes > SCENARIO_BYTES_MAX) {
 		return NULL;
 	}

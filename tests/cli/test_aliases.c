@@ -25,6 +25,16 @@ TEST(aliases_and_merged_keys_are_copies)
 		0, NULL);
 }
 
+/* The written-out text has about 300 kB. */
+TEST(a_long_list_may_be_used_often)
+{
+	expect("{ echo 'validators: 600'; echo 'protocol: raft'; echo 'workload: requests'; "
+		   "echo \"x-bad: &bad [$(seq -s, 299)]\"; echo 'sweep:'; echo '  faults:'; "
+		   "for i in $(seq 250); do echo \"  - [{kind: crash, nodes: *bad, from: $i ms}]\"; done; } >often.yaml; "
+		   "$SYNOD check often.yaml",
+		0, NULL);
+}
+
 TEST(conditions_take_true_for_on)
 {
 	write_file("s.yaml",
@@ -55,5 +65,7 @@ TEST(f_attackers_at_each_size)
 	expect("$SYNOD run f.yaml --set faulty=1", 0, "under raft is 1 of 4, 1 of 8, 1 of 16, 1 of 32");
 	expect("$SYNOD check f.yaml --set 'workload={kind: fltrain, population: 50}' --set attacks.0.kind=sign-flip", 1,
 		"chooses clients");
+	expect("$SYNOD check f.yaml --set 'sweep.attacks.0.count=[0, 1, f]'", 0, NULL); /* f is 1 with four validators */
+	expect("$SYNOD check f.yaml --set 'sweep.attacks.0.count=[f, 1, f]'", 1, "is the same setting");
 	expect("$SYNOD check f.yaml --set protocol=none", 1, "which is 0 for none with 4 validators: state a number");
 }
