@@ -219,6 +219,17 @@ class Package(Case):
         self.assertTrue(repeats("constant.h5", rule.replace("SCALE = 1", "SCALE = 2"), helper))
         self.assertTrue(repeats("helper.h5", rule, helper.replace("[0]", "[-1] + 1")))
 
+    def test_a_run_that_lacked_memory_is_repeated_on_a_larger_machine(self):
+        Path("small.c").write_text(
+            "#include <dlfcn.h>\n#include <unistd.h>\nlong sysconf(int name) { return name == _SC_PHYS_PAGES ? 4 : "
+            '((long (*)(int))dlsym(RTLD_NEXT, "sysconf"))(name); }\n')
+        subprocess.run("cc -D_GNU_SOURCE -shared -fPIC small.c -o small.so -ldl", shell=True, check=True)
+        scenario = {"validators": 4, "protocol": "pbft", "workload": "requests", "stop": {"items": 5000}}
+        with mock.patch.dict(os.environ, LD_PRELOAD=os.path.abspath("small.so")):
+            self.assertEqual(synod.run(scenario, output="first.h5").runs["verdict"][0], "limit")
+        self.assertEqual(synod.run(scenario, reuse="first.h5").runs["verdict"][0], "completed")
+        self.assertEqual(synod.run(scenario, output="first.h5").runs["verdict"][0], "completed")
+
     def test_a_further_value_of_a_parameter_keeps_the_other_runs(self):
         from sklearn.linear_model import Ridge
 
