@@ -75,8 +75,8 @@ static void print_rules(const struct scenario *point)
 		puts("defaults: 0.9");
 	} else if (point->rules_of_1_1) {
 		puts(point->rules_of_1_0 ? "defaults: 1.0" : "defaults: 1.1");
-	} else if (point->rules_of_1_2) {
-		puts("defaults: 1.2");
+	} else if (point->rules_of_1_3) {
+		puts(point->rules_of_1_2 ? "defaults: 1.2" : "defaults: 1.3");
 	}
 }
 
