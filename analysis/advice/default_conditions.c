@@ -15,6 +15,7 @@
 #include "scenarios/number_keys.h"
 #include "scenarios/population.h"
 #include "workloads/app.h"
+#include "workloads/plugin_key.h"
 #include "workloads/rules.h"
 
 #include <assert.h>
@@ -89,18 +90,22 @@ static bool has_lenient_scorer(
 static void note_lenient_scorers(const struct summary *summary, struct note_list *notes)
 {
 	bool *is_lenient = memory_zeroed(summary->n_points, sizeof(*is_lenient));
-	const struct plugin *working[COMPARED_MAX];
+	uint64_t working[COMPARED_MAX]; /* the keys of scorers with their settings */
 	size_t n_working = 0;
 	for (size_t i = 0; i < 2 * summary->n_points; i++) { /* the first pass finds the scorers that work */
 		const size_t point = i % summary->n_points;
 		const struct scenario *scenario = scenario_point(summary->file, point);
 		bool is_open = has_chosen_scorer(summary, point) && n_working < COMPARED_MAX;
+		uint64_t key[2] = {0, 0};
+		if (is_open) {
+			key_add_plugin(key, &scenario->scorer, NULL);
+		}
 		for (size_t j = 0; j < n_working; j++) {
-			is_open &= working[j] != scenario->scorer.plugin;
+			is_open &= working[j] != key[0];
 		}
 		const double accepted = is_open ? mean_at(summary, point, "false_accept_rate") : (double)NAN;
 		if (accepted <= LENIENT) {
-			working[n_working++] = scenario->scorer.plugin;
+			working[n_working++] = key[0];
 		}
 		is_lenient[point] = accepted > LENIENT && scenario_leaves_auto(summary->file, point, "scorer.threshold") &&
 			mean_at(summary, point, "false_reject_rate") < STRICT;

@@ -242,6 +242,7 @@ fault stabilise: {loss: 0}
 fault rule: {message: all, from_nodes: ~, to_nodes: ~, view: none, term: none, instance: none, nth: none, delay: 0 s,
   release: auto, copies: 1, from: 0 s, until: off}
 fault step: {to: none, members: ~, learners: ~, joint: on, force: off}
+aggregator foolsgold: {result: sum}   # added later, with this default
 precision interval: {halfwidth: 0.05, absolute: 0, confidence: 0.95}
 scenario: {seed: 1, replications.max: 1, replications.min: 10, replications.until: [], stop.items: unlimited,
   stop.time: off, stop.events: 1e10, stop.views: 10000, stop.memory: none, faulty: auto, network.latency: {kind:

@@ -274,9 +274,11 @@ SHIPPED(crh,
 
 static const struct param foolsgold_params[] = {
 	COMMON,
-	{OWN(CHOICE, "result", choice, "sum", "sum: the weighted sum of the updates; mean: divided by the sum of weights"),
-		.choices = "sum|mean"},
+	{OWN(CHOICE, "result", choice, "mean",
+		 "sum: the weighted sum of the updates, which multiplies the learning rate, and is the default of `synod eval`; "
+		 "mean: divided by the sum of weights"),
+		.fallback_alone = "sum", .choices = "sum|mean"},
 	PARAM_END,
 };
 SHIPPED(foolsgold, "remembers items, needs vectors, depends on the origin",
-	"FoolsGold: a weighted sum of updates, in which senders count less the more their sums of all updates resemble each other");
+	"FoolsGold: a weighted mean of updates, in which senders count less the more their sums of all updates resemble each other");
