@@ -37,7 +37,7 @@ static const struct group {
 	{"faults", "faults of validators", "pause churn slow-node slow-disk disk skew"},
 	{"faults", "faults of the network", "cut flap isolate slow-link duplicate reorder corrupt stabilise asynchrony"},
 	{"workloads", "usual workloads", "requests readings fltrain kv"},
-	{"scorers", "usual scorers", "none mad z-score reputation"},
+	{"scorers", "usual scorers", "none learned mad z-score reputation"},
 	{"predictors", "usual predictors", "linear logistic forest mlp"},
 	{"kpis", "usual kpis",
 		"latency_mean_s latency_p99_s throughput_per_s messages_per_item bytes_per_item decided unanswered "
