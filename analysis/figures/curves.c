@@ -491,8 +491,18 @@ static void say_coinciding(struct curves *curves, const struct curves_drawing *d
 }
 
 /* The notes of a single panel follow the names, for which `texts` has room. */
+/* Does a table have no value for this colour in any panel? */
+static bool has_no_curve(const struct curves *curves, size_t colour)
+{
+	size_t n_points = 0;
+	for (size_t i = colour; i < curves->n_rows * curves->n_curves; i += curves->layout.axes[AXIS_COLOUR].n) {
+		n_points += curves->all[i].n;
+	}
+	return curves->samples != NULL && n_points == 0;
+}
+
 static void fill_legend(
-	const struct curves *curves, const struct curves_drawing *drawing, char texts[][5 * LABEL_MAX], struct page *page)
+	struct curves *curves, const struct curves_drawing *drawing, char texts[][5 * LABEL_MAX], struct page *page)
 {
 	const struct axis *colours = &curves->layout.axes[AXIS_COLOUR];
 	page->legend_heading = colours->heading;
@@ -501,6 +511,10 @@ static void fill_legend(
 		const char *note = curves->layout.axes[AXIS_PANEL].n == 1 ? curve->note : "";
 		if (colours->n == 1 && note[0] == '\0') {
 			break;
+		}
+		if (note[0] == '\0' && has_no_curve(curves, c)) {
+			curves_caption_add(curves, " There is no value for %s.", colours->names[c]);
+			continue;
 		}
 		const bool has_number = note[0] != '\0' && strcmp(note, troubles_sign(&curve->troubles)) != 0;
 		bool both = has_number && colours->names[c][0] != '\0';

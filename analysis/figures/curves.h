@@ -153,7 +153,7 @@ double curves_notes_pt(const struct curves *curves, const struct plot *plot);
 enum figure_outcome curves_draw(
 	struct curves *curves, const struct curves_drawing *drawing, const void *of, struct results_error *error);
 
-/* series.c: draws the reputations that a scorer gives honest validators and attackers, or refuses with `absent`. */
+/* series.c: draws the reputations or scores that a scorer gives honest validators and attackers, or refuses with `absent`. */
 enum figure_outcome series_draw_reputations(struct figure_job *job, const char *absent, struct results_error *error);
 
 /* Curves along a swept key that is a number: line, scaling, pareto, severity. */

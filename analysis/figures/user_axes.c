@@ -169,7 +169,9 @@ void user_axes_check(const struct plot *plot, char why[WHY_BYTES])
 	const struct figures_request *request = plot->request;
 	bool no_x = request->x_label != NULL && plot->x_label == NULL,
 		 no_y = request->y_label != NULL && plot->y_label == NULL;
+	const bool has_one_scale = request->drawn_kind != NULL && strcmp(request->drawn_kind, "reputation") == 0;
 	const char *same = request->y_label != NULL ? "--ylabel"
+		: has_one_scale                         ? NULL
 		: range_is_given(&request->y_range)     ? "--yrange"
 		: request->mark.axis == 'y'             ? "--mark"
 												: NULL;

@@ -1,5 +1,5 @@
 /* reputation: the mean reputation of all workers over time, from the table of its changes. Each group has a curve.
- * Without that table, series.c draws the reputations of a scorer. */
+ * Without that table, series.c draws the reputations or scores of a scorer. */
 #include "base/memory.h"
 #include "curves.h"
 
@@ -58,7 +58,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 {
 	static const char *const columns[] = {"time_s", "account", "after"};
 	static const char absent[] =
-		"the file has no reputations (run it again: `scorer: reputation` with `record: [series]`, "
+		"the file has no reputations or scores (run it again: a scorer with `record: [series]`, "
 		"or `record: [reputation]` in `jobs`)";
 	struct curves *curves = job->curves;
 	if (!curves_read(curves, "reputation", columns, 3, 3, error)) {
@@ -77,6 +77,6 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 const struct figure_kind figure_reputation = {
 	FIGURE("reputation", false),
 	.summary =
-		"mean reputation over time, of honest validators and of attackers or of the workers in `jobs`, a curve for each group, with 95 % bands",
-	.needs = "the table of series with the scorer `reputation`, or the table of changes of reputations",
+		"mean reputation or score over time, of honest validators and of attackers or of the workers in `jobs`, a curve for each group, with 95 % bands",
+	.needs = "the table of series with a scorer, or the table of changes of reputations",
 };
