@@ -59,8 +59,8 @@ TEST(no_model_predicts_the_unexplained_factor)
 TEST(the_legend_names_the_assumptions_of_parcels)
 {
 	write_file("t.yaml", PARCELS "workload: dimweight\n");
-	expect("$SYNOD run t.yaml 2>&1 | grep volumetric", 1, NULL);
-	expect("$SYNOD run t.yaml --set predictor=ridge", 0, "`workload.volumetric`");
+	expect("$SYNOD run t.yaml --set workload.volumetric=on 2>&1 | grep volumetric", 1, NULL);
+	expect("$SYNOD run t.yaml", 0, "`workload.volumetric`");
 	expect("$SYNOD run t.yaml --set 'attacks=[{kind: label-flip, count: 1}]' --set aggregator=inverse-variance 2>&1 | "
 		   "tr '\\n' ' ' | grep '`confidence`.*`workload.volumetric`'",
 		0, NULL);

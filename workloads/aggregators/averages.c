@@ -306,8 +306,8 @@ const struct aggregator aggregator_weighted_majority = {
 static const struct param majority_params[] = {
 	AGGREGATOR_PARAMS(
 		"before = nnm|arc", "number of attackers, less than half of the predictions; used only with nnm and arc"),
-	{PARAM(REAL, "bin", struct majority_settings, bin), .flags = PARAM_EXCLUDE_MIN, .max = 1e300, .fallback = "1",
-		.help = "width of a bin, in the predictions' unit; bins are centred on its multiples"},
+	{PARAM(REAL, "bin", struct majority_settings, bin), .flags = PARAM_IN_LEGEND | PARAM_EXCLUDE_MIN, .max = 1e300,
+		.fallback = "1", .help = "width of a bin, in the predictions' unit; bins are centred on its multiples"},
 	{PARAM(CHOICE, "ties", struct majority_settings, ties), .choices = "first|random|undecided", .fallback = "first",
 		.help = TIES_HELP},
 	PARAM_END,

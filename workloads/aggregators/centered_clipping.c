@@ -47,8 +47,8 @@ static void centered_clipping_aggregate(
 static const struct param clipping_params[] = {
 	AGGREGATOR_PARAMS(
 		"before = nnm|arc", "number of attackers, less than half of the predictions; used only with nnm and arc"),
-	{PARAM(REAL, "tau", struct clipping_settings, tau), .flags = PARAM_EXCLUDE_MIN, .max = 1e300, .fallback = "1",
-		.facts = "clips to a radius",
+	{PARAM(REAL, "tau", struct clipping_settings, tau), .flags = PARAM_IN_LEGEND | PARAM_EXCLUDE_MIN, .max = 1e300,
+		.fallback = "1", .facts = "clips to a radius",
 		.help = "largest distance at which a prediction has its full effect, in the predictions' unit; predictions "
 				"farther away count as if they were at this distance"},
 	{PARAM(INT, "iterations", struct clipping_settings, iterations), RANGE(1, 1000000), .fallback = "3",

@@ -37,8 +37,8 @@ static void aggregate_rows(
 static const struct param params[] = {
 	AGGREGATOR_PARAMS(
 		"before = nnm|arc", "number of attackers, less than half of the predictions; used only with nnm and arc"),
-	{PARAM(REAL, "tau", struct clipped_gossip, tau), .flags = PARAM_EXCLUDE_MIN, .max = 1e300, .fallback = "1",
-		.facts = "clips to a radius",
+	{PARAM(REAL, "tau", struct clipped_gossip, tau), .flags = PARAM_IN_LEGEND | PARAM_EXCLUDE_MIN, .max = 1e300,
+		.fallback = "1", .facts = "clips to a radius",
 		.help = "largest Euclidean distance at which a peer's value has its full effect, in the predictions' unit; "
 				"without an own value, as in `synod eval`, distances count from the median"},
 	PARAM_END,

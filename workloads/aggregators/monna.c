@@ -59,8 +59,9 @@ static void aggregate_rows(
 
 static const struct param params[] = {
 	AGGREGATOR_PARAMS(NULL, "number f of predictions to leave out, those farthest from the trusted one; 0: the mean"),
-	{PARAM(INT, "trusted", struct monna_settings, trusted), .unit = "validator", .max = SIM_NODES_MAX, .fallback = "0",
-		.facts = "trusts a validator", .when = "the protocol offers shared reports",
+	{PARAM(INT, "trusted", struct monna_settings, trusted), .flags = PARAM_IN_LEGEND, .unit = "validator",
+		.max = SIM_NODES_MAX, .fallback = "0", .facts = "trusts a validator",
+		.when = "the protocol offers shared reports",
 		.help = "number of the trusted validator; in `synod eval`, the row, from 0. If its prediction is missing, the "
 				"median takes its place"},
 	PARAM_END,

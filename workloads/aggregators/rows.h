@@ -49,8 +49,8 @@ uint32_t n_min_majority(const void *settings, uint32_t n_faulty);
 
 /* The parameters common to all aggregators. help_faulty describes the effect of `faulty` in this one. */
 #define AGGREGATOR_PARAMS(when_faulty, help_faulty) \
-	{PARAM(INT, "faulty", struct aggregator_common, n_faulty), .flags = PARAM_AUTO, RANGE(0, SIM_NODES_MAX), \
-		.fallback = "auto", .no_limit = {"attackers", FAULTY_ATTACKERS}, .when = when_faulty, \
+	{PARAM(INT, "faulty", struct aggregator_common, n_faulty), .flags = PARAM_IN_LEGEND | PARAM_AUTO, \
+		RANGE(0, SIM_NODES_MAX), .fallback = "auto", .no_limit = {"attackers", FAULTY_ATTACKERS}, .when = when_faulty, \
 		.help = help_faulty "; auto: floor((n-1)/3); attackers: their true number"}, \
 		{PARAM(CHOICE, "before", struct aggregator_common, before), .flags = PARAM_CHAIN, .fallback = "none", \
 			.choices = "none|nnm|bucketing|clipping|arc", \
@@ -66,8 +66,8 @@ uint32_t n_min_majority(const void *settings, uint32_t n_faulty);
 			.when = "before = bucketing", .help = "number of predictions per bucket"}, \
 	{ \
 		PARAM(REAL, "norm", struct aggregator_common, norm), \
-			.flags = PARAM_EXCLUDE_MIN, RANGE(0, 1e300), .fallback = "1", .when = "before = clipping", \
-			.help = "maximum Euclidean length after clipping, in the predictions' unit" \
+			.flags = PARAM_IN_LEGEND | PARAM_EXCLUDE_MIN, RANGE(0, 1e300), .fallback = "1", \
+			.when = "before = clipping", .help = "maximum Euclidean length after clipping, in the predictions' unit" \
 	}
 
 /* The `finish` of every aggregator: resolves `auto` in `faulty`, and refuses half of the validators or more. */

@@ -7,7 +7,8 @@
 #define THRESHOLD_PARAM(help_) \
 	{ \
 		PARAM(REAL, "threshold", struct scorer_common, threshold), \
-			.max = 1, .fallback = "0.3", .help = "minimum score of an accepted prediction; " help_ \
+			.flags = PARAM_IN_LEGEND, .max = 1, .fallback = "0.3", \
+			.help = "minimum score of an accepted prediction; " help_ \
 	}
 
 /* For scorers of numbers that call score_vectors. */
