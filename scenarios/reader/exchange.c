@@ -151,7 +151,7 @@ void exchange_find_ignored(
 {
 	static const char *const ignored[] = {"quorum", "quorum_share", "deadline", "client_timeout", "queue", "patience",
 		"staleness", "stale_power", "lookahead", "epoch", "store", "stake", "stake_min", "trusted_rows", "plan",
-		"pause_at", "resume_at", "stop_at"};
+		"pause_at", "resume_at", "stop_at", "min_reports"};
 	const struct exchange_settings *settings = exchange_of(scenario);
 	const struct key_path workload = {NULL, "workload", 0};
 	for (size_t i = 0; i < sizeof(ignored) / sizeof(ignored[0]); i++) {

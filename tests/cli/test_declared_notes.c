@@ -25,7 +25,7 @@ TEST(variants_take_one_place_and_priority_decides_what_is_dropped)
 	expect("$SYNOD run many.yaml -q -o many.h5 >said; grep -c '^note: ' said", 0, "13\n");
 	expect("grep -c '^note: some clients never got an answer' said", 0, "1\n");
 	expect("grep -c '^note: attacks.3 ' said", 0, "1\n");
-	expect("grep 'Overall, the attackers' said | grep -c 'cause: .* Also, .*cause: '", 0, "1\n");
+	expect("grep 'although the attackers' said | grep -c 'cause: .* Also, .*cause: '", 0, "1\n");
 	expect("grep -c 'KPIs of one replica.*with varying details' said", 0, "1\n");
 	expect("grep -c 'committee rejected nothing' said", 1, "0\n");
 	expect("$SYNOD show many.h5 --summary --long | grep -c 'committee rejected nothing'", 0, "1\n");

@@ -13,7 +13,7 @@ ALL_TESTS_WITH(make_folder, remove_folder);
 /* Prints the sentences that name causes, without their last words. */
 #define CAUSES(options) \
 	"$SYNOD run t.yaml -o t.h5 --force " options " 2>&1 | tr -s ' \\n' ' ' | " \
-	"sed 's/each decision. /\\n@/g' | sed -n 's/^@\\([A-Za-z]* [a-z]*\\).*/\\1/p'"
+	"sed 's/although the attackers [^.]*\\(.faulty.\\)*[.] /\\n@/g' | sed -n 's/^@\\([A-Za-z]* [a-z]*\\).*/\\1/p'"
 
 TEST(a_quorum_lets_liars_in_whatever_the_application_is)
 {
@@ -52,7 +52,7 @@ TEST(the_advice_for_sampled_clients_names_their_key)
 		"validators: 4\nprotocol: pbft\naggregator: median\nattacks: [{kind: sign-flip, count: 12, factor: 10}]\n"
 		"workload: {kind: fltrain, data: synthetic, rows: 200, rounds: 30, population: 40, cohort: 8, quorum_share: 0.5}\n");
 	prints("$SYNOD run t.yaml -o t.h5 --force 2>&1 | tr -s ' \\n' ' ' | "
-		   "grep -c 'half of the round.s clients.*Raise .workload.quorum_share'",
+		   "grep -c 'half of the round.s clients.*raise .workload.quorum_share'",
 		"1");
 }
 

@@ -136,7 +136,7 @@ static uint32_t faulty_among(const struct application_settings *settings, uint32
 }
 
 static struct item_outcome decide(const struct application *application, const struct scoring *given,
-	const double *confidence, uint32_t n_faulty, struct closing_room *room)
+	const double *confidence, uint32_t n_faulty, bool has_minimum, struct closing_room *room)
 {
 	const struct application_settings *settings = &application->settings;
 	/* the plugin is the first member */
@@ -167,7 +167,7 @@ static struct item_outcome decide(const struct application *application, const s
 	outcome.n_rejected = n - n_accepted;
 
 	n_faulty = n_faulty > outcome.n_rejected ? n_faulty - outcome.n_rejected : 0;
-	if (n_accepted == 0 || n_accepted < aggregator_n_min(&settings->aggregator, n_faulty)) {
+	if (!has_minimum || n_accepted == 0 || n_accepted < aggregator_n_min(&settings->aggregator, n_faulty)) {
 		return outcome;
 	}
 	if (!aggregate(application, given->item, room, n_accepted, n_faulty, &outcome.tied)) {
@@ -184,12 +184,18 @@ static struct item_outcome decide(const struct application *application, const s
 	return outcome;
 }
 
-struct item_outcome closing_decide(const struct application *application, const struct scoring *given,
-	const double *confidence, struct closing_room *room)
+static struct item_outcome decide_item(const struct application *application, const struct scoring *given,
+	const double *confidence, bool has_minimum, struct closing_room *room)
 {
 	uint32_t n_faulty = faulty_among(&application->settings, n_reports_of(application, given->item));
 	note_faulty(application->settings.outside, n_faulty);
-	return decide(application, given, confidence, n_faulty, room);
+	return decide(application, given, confidence, n_faulty, has_minimum, room);
+}
+
+struct item_outcome closing_decide(const struct application *application, const struct scoring *given,
+	const double *confidence, struct closing_room *room)
+{
+	return decide_item(application, given, confidence, true, room);
 }
 
 struct item_outcome closing_decide_alone(
@@ -205,7 +211,7 @@ struct item_outcome closing_decide_alone(
 		context->n_faulty = given->n - 1;
 	}
 	rule_programs_try(true);
-	const struct item_outcome outcome = decide(application, given, given->confidence, n_faulty, room);
+	const struct item_outcome outcome = decide(application, given, given->confidence, n_faulty, true, room);
 	rule_programs_try(false);
 	return outcome;
 }
@@ -313,7 +319,8 @@ struct hearing *closing_of(const struct application_replica *replica, struct hea
 	const struct scoring given = scoring_of(application, closed);
 	closed->view.learned = given.state;
 	closed->view.n_learned = application->n_scorer;
-	closed->view.outcome = closing_decide(application, &given, closed->confidence, &closed->room);
+	const bool has_minimum = application_has_minimum(application, given.item, given.nodes, given.n);
+	closed->view.outcome = decide_item(application, &given, closed->confidence, has_minimum, &closed->room);
 	if (n_state > 0) {
 		update_state(application, closed);
 	}

@@ -19,6 +19,17 @@ bool item_finish(struct workload_common *common, const struct shape *shape, cons
 			common->quorum);
 		return false;
 	}
+	const int64_t least = workload_min_reports(common->min_reports, shape->n_validators, shape->n_validators);
+	const int64_t most = common->auto_quorum ? n : common->quorum;
+	if (least > most) {
+		*param = "min_reports";
+		snprintf(error, 256, "is %" PRId64 ", but no item waits for more than %" PRId64 " predictions: lower it%s",
+			least, most, least <= n ? ", or raise `quorum`" : "");
+		return false;
+	}
+	if (common->quorum < least) {
+		common->quorum = least;
+	}
 	if (common->deadline_ns == PARAM_AUTO_VALUE) {
 		common->deadline_ns = common->client_timeout_ns;
 	}

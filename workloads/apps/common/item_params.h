@@ -31,6 +31,12 @@
 			.help = \
 				"time after which gateways request a decision from fewer predictions; auto: as `client_timeout` if " \
 				"the scenario sets it"}, \
+		{PARAM(INT, "min_reports", struct workload_common, min_reports), .flags = PARAM_N | PARAM_YIELDS, \
+			.no_limit = {"2f+1", MIN_REPORTS_2F_PLUS_1}, RANGE(1, SIM_NODES_MAX), .fallback = "1", \
+			.when = "validation = off", \
+			.help = "an item that closes with fewer predictions has no value, and `quorum: auto` waits for as many; " \
+					"2f+1: with f = floor((n-1)/3), and " \
+					"more than two thirds of the stake if the aggregator weighs by stake"}, \
 		ASKING_PARAMS("time without an answer after which a gateway repeats its transaction"), \
 		{PARAM(CHOICE, "validation", struct workload_common, validation), .choices = "off|tolerance", \
 			.fallback = "off", \

@@ -67,8 +67,10 @@ struct application_settings {
 	struct plugin_value rewards;   /* no plugin: none */
 	const struct outside *outside; /* for the time; NULL: it is always 0 */
 	bool classes;
-	unsigned awaits;    /* what the quorum needs beside its number of predictions: bits of enum quorum_wait */
-	bool probabilities; /* rows are those of classes, and agree if their `summary` is equal; `classes` is then false */
+	unsigned awaits;     /* what the quorum needs beside its number of predictions: bits of enum quorum_wait */
+	bool probabilities;  /* rows are those of classes, and agree if their `summary` is equal; `classes` is then false */
+	int64_t min_reports; /* as in struct workload_common */
+	bool minimum_has_stake; /* the minimum also needs over two thirds of the stake */
 };
 
 /* floor((n-1)/3) + 1: at least one of them is honest. */

@@ -42,7 +42,19 @@ struct workload_common {
 	int failover;        /* enum failover */
 	/* The scenario leaves these keys to synod, so a run names them if they discard honest work. */
 	bool auto_deadline, auto_patience, auto_staleness;
+	int64_t min_reports; /* an item that closes with fewer predictions has no value */
 };
+
+#define MIN_REPORTS_2F_PLUS_1 (-2)
+
+/* The number that `min_reports` stands for among m members. Its `n` means all of them. */
+static inline uint32_t workload_min_reports(int64_t min_reports, uint32_t n_validators, uint32_t m)
+{
+	if (min_reports == MIN_REPORTS_2F_PLUS_1) {
+		return (m - 1) / 3 * 2 + 1;
+	}
+	return min_reports == n_validators ? m : (uint32_t)min_reports;
+}
 
 /* Where a client sends its requests if its own validator does not answer: to the next validator, or to all others in turn. */
 enum failover { FAILOVER_NEXT, FAILOVER_SPREAD };
