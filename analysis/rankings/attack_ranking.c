@@ -94,9 +94,10 @@ static bool search(struct worst *worst)
 {
 	const struct ranking_request *options = worst->request;
 	uint64_t n_fewer = options->n_runs / FEWER_LIARS_SHARE;
-	worst->n_runs = worst->n_points * (options->n_runs + (worst->request->n_liars - 1) * n_fewer);
+	const uint32_t n_least = options->keeps_files ? 1 : options->n_liars; /* only the files have fewer */
+	worst->n_runs = worst->n_points * (options->n_runs + (options->n_liars - n_least) * n_fewer);
 	for (size_t p = 0; p < worst->n_points; p++) {
-		for (uint32_t n = worst->request->n_liars; n > 0; n--) {
+		for (uint32_t n = worst->request->n_liars; n >= n_least; n--) {
 			struct worst_case *found = case_of(worst, p, n);
 			const struct worst_case_request request = {.file = worst->request->file,
 				.point = worst->points[p],
@@ -204,6 +205,7 @@ static bool read_lines(const struct worst *worst, const char *path, struct line 
 		const struct interval harm = worst->request->kpi->more_is_better ? cell_difference(cell, without)
 																		 : cell_difference(without, cell);
 		lines[i].found.cell = *cell;
+		lines[i].found.cell.gaps = cell_has_drained(cell) ? 0 : cell->gaps; /* no item is left out */
 		lines[i].found.harm = harm.mean;
 		lines[i].found.least_harm = harm.n > 1 && isnan(harm.low) ? harm.mean : harm.low; /* equal in all pairs */
 		lines[i].found.n_incomplete = cell->counts.n_runs - counts_told(&cell->counts, VERDICT_COMPLETED);

@@ -80,6 +80,8 @@ bool attack_kind_varies(const struct attack_space *space, const struct attack_ki
 
 /* The attack with its default parameters, during the whole run. */
 struct attack_choice attack_choice_plain(const struct attack_space *space, size_t kind);
+/* The same for the first attack that scales or shifts predictions. False: there is none. */
+bool attack_choice_shift(const struct attack_space *space, struct attack_choice *choice);
 /* Gives a single attack one combination of its words and of the sizes of its lists, counted from 0. Long lists have only some
  * of their sizes. False: the attack has fewer combinations, and stays as it is. */
 bool attack_choice_combine(const struct attack_space *space, struct attack_choice *choice, size_t number);

@@ -104,7 +104,9 @@ static struct outcome run_once(const struct round *round, const char *attacks, u
 	struct run_summary summary;
 	if (run_one(&request, &blocks, &summary, outcome.error)) {
 		outcome.value = summary.kpis[kpi];
-		outcome.has_gap = kpi_has_sure_gap(&search->schemas.kpis, &summary, kpi);
+		/* A late attack looks like a growing queue, so a run that has answered everything counts by its value. */
+		outcome.has_gap = summary.left.evidence != EVIDENCE_GROWTH &&
+			kpi_has_sure_gap(&search->schemas.kpis, &summary, kpi);
 		if (isnan(outcome.value) && summary.left.has_diverged &&
 			(search->schemas.kpis.kpis[kpi]->traits & KPI_OVERFLOWS) != 0) {
 			outcome.value = HARM_OF_GAPS;
@@ -519,6 +521,42 @@ static void enter_late(const struct search *search, struct field *field)
 	}
 }
 
+/* Adds an attack beyond the field's size. */
+static void enter_beyond(struct field *field, struct attack_choice choice)
+{
+	field->entrants = memory_resize(field->entrants, (field->n + 1) * sizeof(*field->entrants));
+	field->entrants[field->n] = (struct entrant){.choice = choice, .number = field->n};
+	field->n++;
+}
+
+/* Pairs an attack on predictions with each attack that chooses the reports, at the first leaders. */
+static void enter_with_leaders(const struct attack_space *space, struct field *field, const struct attack_choice *lie)
+{
+	for (size_t i = 0; i < space->n; i++) {
+		const bool chooses = space->kinds[i].attack->ignores != NULL || space->kinds[i].attack->defers != NULL;
+		struct attack_choice leader = attack_choice_plain(space, i);
+		for (size_t k = 0; chooses && attack_choice_combine(space, &leader, k); k++) {
+			enter_beyond(field, attack_choice_pair(&leader, lie));
+		}
+	}
+}
+
+/* A leader that chooses the reports does little harm alone, and would leave the search before it gets a partner. It gets
+ * the worst false predictions so far, and a plain shift, since a robust aggregator may let none of them do harm alone. */
+static void enter_choosing_leaders(const struct attack_space *space, struct field *field, const struct kinds *kinds)
+{
+	struct attack_choice shift;
+	if (attack_choice_shift(space, &shift)) {
+		enter_with_leaders(space, field, &shift);
+	}
+	for (size_t i = 0; i < kinds->n; i++) {
+		if (attack_on_predictions(space->kinds[kinds->worst[i].choice.parts[0].kind].attack)) {
+			enter_with_leaders(space, field, &kinds->worst[i].choice);
+			break;
+		}
+	}
+}
+
 /* Each kind with its defaults, then late, then with each combination of words and list sizes, and then with drawn settings.
  * Kinds without parameters get fewer of these. */
 static void enter_first(struct search *search, struct field *field)
@@ -552,9 +590,7 @@ static void enter_heard(
 	char *text = text_of(search, &choice), *before = text_of(search, from);
 	struct scenario_file *file = strcmp(text, before) == 0 ? NULL : scenario_attacked(search->request, text, 1);
 	if (file != NULL) {
-		field->entrants = memory_resize(field->entrants, (field->n + 1) * sizeof(*field->entrants));
-		field->entrants[field->n] = (struct entrant){.choice = choice, .number = field->n};
-		field->n++;
+		enter_beyond(field, choice);
 		scenario_close(file);
 	}
 	free(text);
@@ -654,6 +690,9 @@ static void run_rounds(struct search *search, struct kinds *kinds)
 	for (unsigned round = 1;; round++) {
 		const size_t n_usual = field.n;
 		enter_audiences(search, &field, kinds, round);
+		if (round % 3 == 1) { /* a pair that loses one noisy round is gone */
+			enter_choosing_leaders(&search->space, &field, kinds);
+		}
 		search->result->n_tried += field.n - n_usual;
 		run_round(search, field.entrants, field.n, n_replications, random_replication_seed(request->seed, round) >> 32);
 		size_t n = drop_audiences(field.entrants, order_field(&field));
