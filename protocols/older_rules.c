@@ -33,3 +33,11 @@ void protocol_use_rules_of_1_1(struct plugin_value *protocol)
 		settings->has_rules_of_1_1 = true;
 	}
 }
+
+void protocol_use_rules_of_1_3(struct plugin_value *protocol)
+{
+	if (protocol->plugin == &protocol_pbft.plugin) {
+		struct pbft_settings *settings = (void *)protocol->settings;
+		settings->has_rules_of_1_3 = true;
+	}
+}

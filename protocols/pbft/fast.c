@@ -26,7 +26,8 @@
  *   batch at i in u, so that u has no other certificate. In every V, at least |V| - f members report the batch, or
  *   have i below their stable checkpoint, and then so has the new view. By induction no later view proposes another
  *   batch, and no later certificate names one.
- * - Suppose the batch was committed by 2f+1 commits in view v. Every V contains a certificate of v or later. To
+ * - Suppose the batch was first committed in view v, by 2f+1 commits. Their honest senders had prepared it in v, since
+ *   only a replica that has committed a batch may skip this. Every V thus contains a certificate of v or later. To
  *   override it, F would need an honest replica's fast vote of a view after v, at an instance that this view's
  *   proposals leave free. There is none.
  * - |V| - f is more than half of V, so that at most one batch qualifies.

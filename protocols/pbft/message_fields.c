@@ -24,7 +24,7 @@ static void seal_view_change(struct node *node, struct message *copy, void *body
 {
 	struct pbft_view_change *view_change = body;
 	pbft_sign_view_change(node, view_change);
-	pbft_put_view_change(copy, view_change);
+	pbft_put_view_change(node, copy, view_change);
 	copy->view = view_change->view;
 	copy->instance = view_change->stable;
 }

@@ -69,7 +69,7 @@ struct pbft_prepared {
 
 /* The body of a view-change message. */
 struct pbft_view_change {
-	uint32_t n_signatures; /* the number of signatures in the message */
+	uint32_t n_signatures; /* the number of signatures in the message, or of its entries with MACs */
 	uint32_t from;
 	uint64_t view;
 	uint64_t stable; /* n, the last stable checkpoint */

@@ -513,7 +513,8 @@ void pbft_vote_written(struct node *node, enum pbft_kind kind, uint64_t view, ui
 
 /* Departs from OSDI'99 4.4, where a replica ignores the messages of a view that it has left. If it has left alone, it would
  * lag for as long as the others keep that view. It must not vote there, since its view change has reported all that it has
- * prepared. But a quorum of commits shows that f+1 honest replicas have prepared the batch, so it may execute it. */
+ * prepared. But a quorum of commits shows that f+1 honest replicas have prepared the batch in the first view that committed
+ * it, so the replica may execute it. */
 static void observe(struct node *node, const struct message *message)
 {
 	struct pbft_slot *slot = pbft_place(node, message->instance);

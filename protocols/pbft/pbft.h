@@ -47,6 +47,8 @@ struct pbft_settings {
 	bool has_no_reserve; /* as in release 1.0 */
 	/* As in release 1.1, a replica ignores a view that it has left, and backups relay all requests. */
 	bool has_rules_of_1_1;
+	/* As in release 1.3, view changes have the costs of OSDI'99, and a replica repeats only commits that it has prepared. */
+	bool has_rules_of_1_3;
 	struct window_reserve reserve;
 	sim_time batch_delay_ns;
 	sim_time view_timeout_ns; /* SIM_NEVER: off */
@@ -447,7 +449,7 @@ extern const struct kpi_table pbft_kpis[];
 /* forge.c */
 extern const struct protocol_forgery pbft_forgery;
 /* Sets the body of a copy, and the size and signatures that depend on it. */
-void pbft_put_view_change(struct message *copy, const struct pbft_view_change *body);
+void pbft_put_view_change(const struct node *node, struct message *copy, const struct pbft_view_change *body);
 
 /* votes.c */
 /* The part of vote_set_add for other digests than the set's. */
@@ -642,6 +644,13 @@ static inline bool pbft_is_busy(const struct node *node)
 static inline bool pbft_has_room(const struct node *node)
 {
 	return node_ahead_ns(node) <= pbft_patience_ns(node) / 8;
+}
+/* Whether a replica sends its commit when asked. Departs from OSDI'99 4.2, as libbyz does: if it has committed the batch in an
+ * earlier view, it asks for no lost prepares, and may never prepare it again. No other batch can be decided any more. */
+static inline bool pbft_may_repeat_commit(const struct node *node, const struct pbft_slot *slot)
+{
+	const bool is_committed = slot->committed_batch != NULL && slot->committed_batch->digest == slot->batch->digest;
+	return slot->prepared || (is_committed && !pbft_settings_of(node)->has_rules_of_1_3);
 }
 /* Repeats this replica's pre-prepare, prepare or commit. */
 void pbft_resend(struct node *node, uint32_t to, const struct pbft_slot *slot, enum pbft_kind kind);

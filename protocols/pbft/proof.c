@@ -122,6 +122,10 @@ void pbft_sign_view_change(const struct node *node, struct pbft_view_change *vie
 	for (uint32_t i = 0; i < view_change->n_prepared; i++) {
 		n += view_change->prepared[i].proof->n;
 	}
+	/* MACs prove nothing to a third party, so libbyz sends one entry for each instance. */
+	if (pbft_settings_of(node)->authentication == PBFT_MACS && !pbft_settings_of(node)->has_rules_of_1_3) {
+		n = view_change->n_prepared;
+	}
 	view_change->n_signatures = narrow(n);
 	view_change->signature = node_sign(node, pbft_statement_view_change(view_change));
 }
@@ -129,7 +133,7 @@ void pbft_sign_view_change(const struct node *node, struct pbft_view_change *vie
 void pbft_sign_new_view(const struct node *node, struct pbft_new_view *new_view, uint64_t n_proposals)
 {
 	uint64_t n = n_proposals; /* O: each pre-prepare has its own signature */
-	for (uint32_t i = 0; i < new_view->n_view_changes; i++) {
+	for (uint32_t i = 0; i < new_view->n_view_changes && pbft_settings_of(node)->has_rules_of_1_3; i++) {
 		n += UINT64_C(1) + new_view->view_changes[i]->n_signatures;
 	}
 	new_view->n_signatures = narrow(n);

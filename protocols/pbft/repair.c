@@ -542,7 +542,7 @@ static void answer(struct node *node, uint32_t to, uint64_t instance, bool first
 		may_repeat(node, to, 1)) {
 		pbft_resend(node, to, slot, PBFT_PREPARE);
 	}
-	if (commit && slot->prepared && may_repeat(node, to, 1)) {
+	if (commit && pbft_may_repeat_commit(node, slot) && may_repeat(node, to, 1)) {
 		pbft_resend(node, to, slot, PBFT_COMMIT);
 	}
 }

@@ -212,7 +212,7 @@ static void resend_votes(struct node *node, uint32_t to, uint64_t instance)
 	if ((!is_primary || (!slot->from_new_view && has_room)) && !slot->withheld) {
 		pbft_resend(node, to, slot, is_primary ? PBFT_PRE_PREPARE : PBFT_PREPARE);
 	}
-	if (slot->prepared) {
+	if (pbft_may_repeat_commit(node, slot)) {
 		pbft_resend(node, to, slot, PBFT_COMMIT);
 	}
 }

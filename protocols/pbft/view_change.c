@@ -2,6 +2,8 @@
 #include "pbft.h"
 #include "repair.h"
 
+#define DIGEST_BYTES 32
+
 sim_time pbft_timeout_ns(const struct node *node)
 {
 	const struct pbft_settings *settings = pbft_settings_of(node);
@@ -19,6 +21,17 @@ uint32_t pbft_view_change_bytes(const struct pbft_view_change *body)
 	return bytes > UINT32_MAX ? UINT32_MAX : (uint32_t)bytes;
 }
 
+/* Departs from OSDI'99 4.4: a receiver has seen the votes itself, and verifies only one certificate, as in BFT-SMaRt. */
+void pbft_put_view_change(const struct node *node, struct message *copy, const struct pbft_view_change *body)
+{
+	const struct pbft_settings *settings = pbft_settings_of(node);
+	const bool has_certificate = settings->authentication != PBFT_MACS && body->n_signatures > 0;
+	const uint32_t n_verified = has_certificate ? pbft_of(node)->quorum : 0;
+	copy->body = body;
+	copy->size_bytes = pbft_view_change_bytes(body);
+	message_shows(copy, settings->has_rules_of_1_3 ? body->n_signatures : n_verified);
+}
+
 static void send_view_change(struct node *node, uint32_t to)
 {
 	struct pbft *pbft = pbft_of(node);
@@ -26,8 +39,7 @@ static void send_view_change(struct node *node, uint32_t to)
 	struct message *message = node_message(node, PBFT_VIEW_CHANGE, CLASS_CONTROL, pbft_view_change_bytes(body));
 	message->view = body->view;
 	message->instance = body->stable;
-	message->body = body;
-	message_shows(message, body->n_signatures);
+	pbft_put_view_change(node, message, body);
 	pbft_post(node, to, message);
 }
 
@@ -166,7 +178,8 @@ void pbft_resend_view_change(struct node *node, uint32_t to)
 	 * they make no progress. */
 	sim_time now = node_now(node), timeout_ns = pbft_timeout_ns(node) / 2, base_ns = pbft_settings_of(node)->base_ns;
 	sim_time wait_ns = timeout_ns < base_ns ? timeout_ns : base_ns, *until = &sent_until(node)[to];
-	if (now - pbft->progress_at >= wait_ns && now >= *until) {
+	const bool has_time = !pbft_is_busy(node) || pbft_settings_of(node)->has_rules_of_1_3;
+	if (now - pbft->progress_at >= wait_ns && now >= *until && has_time) {
 		node_log(node, "another replica lacks the view change -> send it again");
 		*until = sim_time_add(now, wait_ns);
 		send_view_change(node, to);
@@ -296,7 +309,8 @@ static void try_new_view(struct node *node)
 		const struct pbft_view_change *vc = pbft->view_changes[i];
 		if (vc != NULL && vc->view == pbft->view) {
 			body->view_changes[body->n_view_changes++] = vc;
-			bytes += pbft_view_change_bytes(vc);
+			/* Departs from OSDI'99 4.4, as libbyz does: the view change itself went to all, so its digest suffices. */
+			bytes += pbft_settings_of(node)->has_rules_of_1_3 ? pbft_view_change_bytes(vc) : DIGEST_BYTES;
 		}
 	}
 	struct pbft_plan plan = pbft_plan_new_view(node, body);

@@ -109,7 +109,7 @@ TEST(test_what_is_signed)
 
 /* A certificate costs its receiver one verification for each signature in it. n = 4, the primary crashes with
  * one request prepared everywhere: each view change shows the 3 signatures of its certificate, and the new
- * view 3 view changes and the one proposal. */
+ * view only that of its one proposal. */
 static sim_time busy_before[4];
 
 static bool note_busy(struct cluster *cluster, uint32_t to, const struct message *message, void *context)
@@ -135,10 +135,33 @@ TEST(test_certificates_cost_what_they_show)
 	}
 	cluster_run(cluster, ms(1036)); /* the timers run from 10 ms on; the new view comes 20 ms after they expire */
 	assert_int_equal(n_shown[0], 3);
-	assert_int_equal(n_shown[1], 3 + 3 * 3 + 1);
+	assert_int_equal(n_shown[1], 1);
 	assert_int_equal(cluster_node(cluster, 1)->busy_ns - busy_before[1], 2 * (1 + 3) * VERIFY);
-	assert_int_equal(cluster_node(cluster, 2)->busy_ns - busy_before[2], (2 * (1 + 3) + (1 + 13)) * VERIFY);
+	assert_int_equal(cluster_node(cluster, 2)->busy_ns - busy_before[2], (2 * (1 + 3) + (1 + 1)) * VERIFY);
 	cluster_destroy(cluster);
+}
+
+static bool add_bytes(struct cluster *cluster, uint32_t to, const struct message *message, void *context)
+{
+	*(double *)context += message->size_bytes;
+	return false;
+}
+
+/* Each of n - 1 backups sends the n - 2 others ten certificates of 2f+1 votes. */
+TEST(test_signed_view_changes_have_cubic_bytes)
+{
+	for (uint32_t n = 7; n <= 31; n += 12) {
+		double bytes = 0;
+		struct cluster *cluster = cluster_make(.protocol = "pbft batch=1 view_timeout=1s", .n = n, .quiet = true);
+		cluster_rule(cluster, .kind = PBFT_VIEW_CHANGE, .when = add_bytes, .context = &bytes);
+		cluster_submit_many(cluster, 0, ms(1), 0, 0, 10);
+		cluster_crash(cluster, ms(200), 0);
+		cluster_submit_all(cluster, ms(300), 10);
+		cluster_run(cluster, seconds(2));
+		const double of_votes = (n - 1) * (n - 2) * 10 * 64 * (2 * n + 1) / 3.;
+		assert_true(bytes >= of_votes && bytes < 1.1 * of_votes);
+		cluster_destroy(cluster);
+	}
 }
 
 /* The primary keeps its proposals apart as a quorum bears; one voter that claims to bear none, or any number,

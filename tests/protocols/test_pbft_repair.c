@@ -46,6 +46,28 @@ TEST(test_each_lost_message_is_repaired)
 	}
 }
 
+/* Replica 3 gets no vote in view 1, and the two others ask for its commit. It may answer only if it has committed in view 0. */
+TEST(test_only_a_prepared_or_committed_batch_gets_a_commit)
+{
+	for (int i = 0; i < 4; i++) {
+		const bool has_committed = i % 2;
+		struct cluster *cluster = cluster_make(.protocol = i < 2 ? "pbft view_timeout=1s"
+																 : "pbft view_timeout=1s retransmit=off",
+			.n = 4, .loss = 1e-15);
+		cluster_rule(cluster, .kind = PBFT_COMMIT, .to = NODE(1) | NODE(2) | (has_committed ? 0 : NODE(3)),
+			.view_until = 1, .do_drop = true);
+		cluster_rule(cluster, .kind = PBFT_PREPARE, .to = NODE(3), .view_from = 1, .view_until = 2, .do_drop = true);
+		const size_t commits = cluster_rule(
+			cluster, .kind = PBFT_COMMIT, .from = NODE(3), .view_from = 1, .view_until = 2);
+		cluster_submit(cluster, 0, 0, 7);
+		cluster_crash(cluster, ms(25), 0);
+		cluster_run(cluster, seconds(2.5));
+		assert_int_equal(cluster_struck(cluster, commits) > 0, has_committed);
+		assert_int_equal(cluster->nodes[1].n_executed, has_committed);
+		cluster_destroy(cluster);
+	}
+}
+
 TEST(test_lost_pre_prepare_costs_a_round_trip_and_two_messages)
 {
 	struct cluster *cluster = lossy_cluster(4, "");

@@ -6,8 +6,9 @@
 
 /* Lets a built-in protocol behave as in release 0.9. Call it before its settings are shared with other points. */
 void protocol_use_rules_of_0_9(struct plugin_value *protocol);
-/* The same for releases 1.0 and 1.1. Call them before the settings are finished, so that each set of members inherits them. */
+/* The same for later releases. Call them before the settings are finished, so that each set of members inherits them. */
 void protocol_use_rules_of_1_0(struct plugin_value *protocol);
 void protocol_use_rules_of_1_1(struct plugin_value *protocol);
+void protocol_use_rules_of_1_3(struct plugin_value *protocol);
 
 #endif
