@@ -8,7 +8,7 @@
 #define SAY(out, size, ...) \
 	(text_append(out, size, "%s", (out)[0] != '\0' ? " " : ""), text_append(out, size, __VA_ARGS__))
 
-enum chance { CHANCE_TIMING, CHANCE_LIARS, CHANCE_LIES, CHANCE_ROWS, CHANCE_NOISE, CHANCES };
+enum chance { CHANCE_TIMING, CHANCE_LIARS, CHANCE_LIES, CHANCE_ROWS, CHANCE_DEALING, CHANCE_NOISE, CHANCES };
 
 static bool is_set(const char *setting)
 {
@@ -38,6 +38,7 @@ static bool find_chances(const struct frame *frame, size_t row, bool drawn[CHANC
 	const bool draws_rows = frame_has_fact(frame, row, "workload", "draws rows") ||
 		frame_has_fact(frame, row, "workload", "offers gradients");
 	drawn[CHANCE_ROWS] |= has_table && draws_rows;
+	drawn[CHANCE_DEALING] |= !draws_rows && is_set(frame_setting(frame, row, "summary.deals_rows"));
 	drawn[CHANCE_NOISE] |= frame_has_fact(frame, row, "workload", has_table ? "adds noise" : "offers predictions");
 	return has_table && !draws_rows;
 }
@@ -45,8 +46,8 @@ static bool find_chances(const struct frame *frame, size_t row, bool drawn[CHANC
 /* Intervals and tests cover only what differs between replications. The latencies show whether the timing does. */
 void pivot_say_chance(const struct pivot *pivot, char *out, size_t size)
 {
-	static const char *const words[CHANCES] = {
-		"timing (delays or arrivals)", "choice of attackers", "false values", "choice or order of rows", "noise"};
+	static const char *const words[CHANCES] = {"timing (delays or arrivals)", "choice of attackers", "false values",
+		"choice or order of rows", "dealing of training rows to validators", "noise"};
 	const struct frame *frame = pivot->request.frame;
 	if (frame->table != NULL || frame->file == NULL) {
 		return;

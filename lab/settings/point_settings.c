@@ -12,6 +12,7 @@
 #include "scenarios/parts.h"
 #include "scenarios/population.h"
 #include "workloads/app.h"
+#include "workloads/items.h"
 #include "workloads/workload.h"
 #include "measure/measure.h"
 #include "unstated_keys.h"
@@ -197,6 +198,10 @@ static void put_summary(struct target *target, const struct scenario *scenario, 
 	put(target, "summary.kpis", app->shown_kpis == NULL ? "" : app->shown_kpis);
 	put(target, "summary.unit", app->unit == NULL ? "" : scenario_value_unit(scenario));
 	put(target, "summary.exchange", plugin_declares(&scenario->protocol, "offers an exchange") ? "on" : "off");
+	const struct items_app *items = items_of(app);
+	if (!scenario->rules_of_1_3 && items != NULL && items_n_training(items, scenario->workload.settings) > 0) {
+		put(target, "summary.deals_rows", "on");
+	}
 	bool has_audiences = false;
 	for (size_t i = 0; i < scenario->attacks.n; i++) {
 		has_audiences |= attack_tells_apart(&scenario->attacks.values[i]);

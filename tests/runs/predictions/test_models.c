@@ -515,8 +515,8 @@ TEST(trees_that_draw_nothing_are_grown_once)
 		skip_without("XGBoost");
 	}
 	const char *table = "{kind: readings, data: digits, classes: off, training: 0.1}";
-	assert_int_equal(n_trees(table, "shards: own", MODEL_CACHE_BYTES), 16 + 2 * 4);
-	assert_int_equal(n_trees(table, "shards: shared", MODEL_CACHE_BYTES), 16 + 2);
+	assert_int_equal(n_trees(table, "shards: own", MODEL_CACHE_BYTES), 16 + 2 * 2 * 4);
+	assert_int_equal(n_trees(table, "shards: shared", MODEL_CACHE_BYTES), 16 + 2 * 2);
 	assert_int_equal(n_trees(table, "subsample: 0.5", MODEL_CACHE_BYTES), 16);
 	assert_int_equal(n_trees(table, "colsample: 0.5", MODEL_CACHE_BYTES), 16);
 	assert_int_equal(n_trees(table, "label_noise: 0.5", MODEL_CACHE_BYTES), 16 + 16);

@@ -63,6 +63,7 @@ struct predictor_common {
 	struct time_list retrain_at; /* instead: at these times */
 	sim_time cost_ns;            /* of one prediction, at the validator's processor */
 	bool deals_in_turn;          /* the rule of results from before 1.3: row i of a table goes to validator i mod n */
+	bool deals_alike;            /* the rule of results from 1.3: all seeds deal the same rows */
 };
 
 enum shards {
