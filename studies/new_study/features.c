@@ -4,6 +4,8 @@
 #include "base/text.h"
 #include "tables/column_types.h"
 #include "tables/account.h"
+#include "tables/headings.h"
+#include "tables/known_words.h"
 
 #define FEATURE_NAMES_MAX 64 /* a column with more is no feature */
 #define CODES_MAX 20
@@ -20,6 +22,24 @@ static bool has_codes(const struct study *study, size_t column, const struct col
 	return n_codes > 1 && n_codes <= CODES_MAX && n_codes * ROWS_PER_CODE <= profile->n_values;
 }
 
+/* The rows in which numbers step against their usual direction. A time has none, and a month or an hour has few. */
+static size_t n_steps_back(const struct csv_table *table, size_t column)
+{
+	size_t rises = 0, falls = 0;
+	for (size_t row = 1; row < table->n_rows && table_column(table, column).type == TYPE_NUMBER; row++) {
+		rises += cell_number(table, row, column) > cell_number(table, row - 1, column);
+		falls += cell_number(table, row, column) < cell_number(table, row - 1, column);
+	}
+	return rises < falls ? rises : falls;
+}
+
+bool study_is_series(const struct study *study)
+{
+	const struct heading first = heading_read(study->table->column_names[0]);
+	return heading_has_word(&first, WORDS_TIMESTAMP "|t|year|quarter|month|week|day|hour") &&
+		4 * n_steps_back(study->table, 0) <= study->table->n_rows;
+}
+
 /* The number of values of a column that may be a feature; otherwise 0. */
 static size_t n_feature_values(const struct study *study, size_t column)
 {
@@ -27,6 +47,9 @@ static size_t n_feature_values(const struct study *study, size_t column)
 	bool is_label = column_is_label(study->table, column, &profile) ||
 		(profile.content == CONTENT_NAMES &&
 			column_n_different(study->table, column, &study->missing, FEATURE_NAMES_MAX) > FEATURE_NAMES_MAX);
+	if (column_is_time(study->table, column) && n_steps_back(study->table, column) > 0) {
+		is_label = false; /* it is a duration, such as an age */
+	}
 	if (is_label && study->trains) {
 		is_label = !has_codes(study, column, &profile);
 	}
