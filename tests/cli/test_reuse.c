@@ -224,7 +224,7 @@ TEST(a_search_deletes_only_the_runs_of_another_search)
 	expect(RUN "search.yaml --set replications=2 --set 'search.while=latency_mean_s < 200 ms' -o all.h5", 0,
 		"only the earlier search needed are removed");
 	expect(RUN "search.yaml --set replications=20 -o all.h5 && grep -v ^search search.yaml >whole.yaml && " RUN
-			   "whole.yaml --set 'replications={until: {kpi: latency_mean_s}}' -o all.h5",
+			   "whole.yaml --set 'replications={min: 10, until: {kpi: latency_mean_s}}' -o all.h5",
 		2, "would leave out");
 	expect("grep -v ^search search.yaml >whole.yaml && " RUN "whole.yaml --force -o all.h5 && " RUN
 		   "search.yaml -o all.h5",
