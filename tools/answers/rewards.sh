@@ -51,7 +51,7 @@ The best deviation is $(at "three validators" attack proportional) under \`propo
 
 Excluding outliers punishes large shifts most, but by chance also punishes $(mean 14-rewards honest_punished "" rewards "$exclude" "attacks=$honest_14") of seven honest validators. It is unreliable $(ends "$far"), where large shifts earn $(at "$far" excluded "$lie_14"). Copies and small shifts stop paying $(ends "$sealed") (commit-reveal): under exclusion, a copy then earns $(at "$sealed" excluded "$copy_14"), and a small shift $(at "$sealed" excluded "$small_14") (question 25).
 
-*Theory:* the rules also pay for participation and speed ([rewards](workloads/rewards.md)).
+*Theory:* the rules also pay for presence ([rewards](workloads/rewards.md)).
 
 *Limits:* attackers gain nothing from wrong decisions here.
 END
@@ -129,7 +129,7 @@ Spot checks, in which a validator recomputes some results, are the cheapest meth
 
 Checking a tenth is enough $(ends "$rich"). Laziness then earns $(at "$rich" job job_profit_lazy spot-check 0.1), and a right result costs $(at "$rich" job right_result_cost spot-check 0.1). But $(at "$rich" wrong spot-check 0.1) of the results are accepted although wrong, instead of $(wrong spot-check 0.5).
 
-If validators rate results without recomputing them, a right result costs $(job right_result_cost rating 1) and $(wrong rating 1) are wrongly accepted, but laziness pays until the worker loses its reputation.
+If validators rate results without recomputing them, a right result costs $(job right_result_cost rating 1) and $(wrong rating 1) are wrongly accepted, but laziness keeps paying: nearly all guesses pass, and cost no reputation. Few results are wrong only because most workers are idle, and requesters prefer the best.
 
 With half of the results checked, laziness earns $(at "$skipped" job job_profit_lazy spot-check 0.5) $(ends "$skipped"). The worst attack found for one validator, $(at "one validator" attack), lets it earn $(at "one validator" worst job_profit_lazy milliether).
 

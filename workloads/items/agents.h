@@ -144,6 +144,7 @@ struct items_outside {
 	unsigned batch_kind;              /* of the commands whose body is a list of reports; 0: there are none */
 	struct expected_memory *expected; /* expected_memory.h; NULL: no attack needs it */
 	uint32_t first_open;              /* all earlier items are settled */
+	double *true_claims;              /* by validator: its latency before an attack; NULL: reports claim none */
 };
 
 /* Applications without a model may use this many features of an item. */
