@@ -23,6 +23,14 @@ bool results_begun(const char *path)
 	return begun;
 }
 
+bool results_adopt_journal(const char *path, const char *journal_path, struct results_error *error)
+{
+	char *beside = place_beside(path, ".journal");
+	const bool good = place_check(path, error) && (results_begun(path) || place_rename(journal_path, beside, error));
+	free(beside);
+	return good;
+}
+
 /* Is the file certainly not a result? Damaged files may be results, and format 1 is only recognised when the
  * file is opened. */
 static bool is_foreign(const char *path)

@@ -3,7 +3,8 @@
 
 A step edits the study, and then runs it into the same output, resumes it, merges its shards, or reuses earlier results.
 synod may refuse, but must then leave the old file unchanged. This program knows the settings and files of each run, so
-it also knows which runs `--reuse` must take. Further steps interrupt `--force`, merge twice, or change `until`.
+it also knows which runs `--reuse` must take. Further steps interrupt `--force`, also of a shard, merge twice,
+change `until`, or cut short the copying of old runs.
 """
 import copy
 import itertools
@@ -11,6 +12,8 @@ import json
 import os
 import random
 import re
+import resource
+import signal
 import subprocess
 import sys
 import tempfile
@@ -261,6 +264,41 @@ def step_until(_, new, *__):
     assert n_runs() >= n_before and not Path("until.h5.journal").exists(), "`until` has deleted runs"
 
 
+def step_force_shard(*_):
+    """`merge` must not take the old shard beside an unfinished second attempt."""
+    Path("joined.h5").unlink(missing_ok=True)
+    for i, bias in enumerate([100, 0]):
+        assert attempt(bias, f"{i}.h5", "--force", "--shard", f"{i}/2").returncode == 0
+    Path("0.h5.partial").mkdir()
+    assert attempt(0, "0.h5", "--force", "--shard", "0/2").returncode == 3
+    Path("0.h5.partial").rmdir()
+    assert synod("merge", "0.h5", "1.h5", "-o", "joined.h5").returncode != 0, "an outdated shard was merged"
+    assert attempt(0, "0.h5", "--shard", "0/2").returncode == attempt(0, "right.h5", "--force").returncode == 0
+    require(synod("merge", "0.h5", "1.h5", "-o", "joined.h5"), "joined.h5", content("right.h5"), b"", "forced shard")
+
+
+def step_cut_copy(_, new, *__):
+    """A full disk or a kill stops the copying of old runs. The next attempt must keep them all."""
+    Path("study.yaml").write_text("{validators: 4, protocol: raft, workload: requests, stop: {items: 2}}")
+    assert run("copied.h5", "--force", "--set=replications=600").returncode == 0
+    before, n_bytes, kills = content("copied.h5"), new.rng.randrange(1, 300000), new.rng.random() < .5
+    change = "--set=replications=" + new.rng.choice(["601", "{until: {kpi: items}}"])
+
+    def fill_disk():
+        signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
+        resource.setrlimit(resource.RLIMIT_FSIZE, (n_bytes, n_bytes))
+    with subprocess.Popen([os.environ["SYNOD"], "run", "study.yaml", "-o", "copied.h5", change],
+                          preexec_fn=None if kills else fill_disk, stdout=subprocess.DEVNULL,
+                          stderr=subprocess.DEVNULL) as process:
+        while kills and process.poll() is None:
+            if any(Path().glob("copied.h5*.journal")):
+                process.kill()
+    run("right.h5", "--force", change)
+    require(run("copied.h5", change), "copied.h5", content("right.h5"), before, "cut copy")
+    assert synod("show", "copied.h5", "--csv").stdout.count("\n") > 600, "stored runs are lost"
+    assert not any(Path().glob("copied.h5.*")), "a journal remains"
+
+
 def valid_study(make, path):
     """Draws again if the parts do not fit together."""
     for _ in range(100):
@@ -284,7 +322,7 @@ def try_history(number, steps):
             return study
         new, new_bytes = valid_study(edited, f"fresh-{i}.h5")
         step = rng.choice([step_same, step_same, step_resume, step_merge, step_reuse, step_reuse,
-                           step_force, step_merge_again, step_until])
+                           step_force, step_merge_again, step_until, step_force_shard, step_cut_copy])
         steps.append(f"{new.last_edit}, {step.__name__}")
         step(old, new, (old_bytes, new_bytes), earlier)
         old, old_bytes, earlier[f"fresh-{i}.h5"] = new, new_bytes, new

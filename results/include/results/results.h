@@ -81,6 +81,8 @@ enum results_found results_find(
 	const char *path, const struct results_header *header, bool force, struct results_error *error);
 /* Does a journal, or another file with its name, exist beside the result? */
 bool results_begun(const char *path);
+/* Moves this journal, whose lock the caller holds, beside the result. A journal that is there already stays. */
+bool results_adopt_journal(const char *path, const char *journal_path, struct results_error *error);
 
 /* The journal. It is not thread-safe: the caller must hold a lock during journal_append. */
 struct journal;
