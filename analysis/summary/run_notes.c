@@ -189,11 +189,6 @@ void summary_usual_notes(const struct summary *summary, struct note_list *notes)
 {
 	summary_open_cells(summary, 0);
 	const struct summary usual = without_options(summary);
-	if (scenario_search(usual.file) == NULL && !scenario_is_sampled(usual.file)) {
-		struct summary_columns columns;
-		summary_find_columns(&usual, &columns);
-		advice_on_unseen_keys(&usual, &columns, notes);
-	}
 	limit_notes(usual.cells->frame, notes);
 	advice_on_sweep(&usual, notes);
 }

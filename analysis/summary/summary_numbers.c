@@ -113,6 +113,11 @@ struct display summary_display(const struct summary *summary, size_t at)
 	} else if (kpi->shown.heading == NULL || summary->chosen.n > 0 || summary->is_for_paper) {
 		spell_heading(summary, at, unit_of_values, &display);
 	}
+	const char *unit = scaled_unit(frame_column(summary->cells->frame, kpi->name)->unit, display.scale);
+	if (kpi->sort == SORT_SHARE && display.scale == 100) {
+		unit = "%";
+	}
+	display.unit = unit != NULL && strcmp(unit, "1") != 0 ? unit : "";
 	return display;
 }
 

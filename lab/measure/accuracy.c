@@ -53,7 +53,7 @@ const struct kpi_table accuracy_kpis = {
 	.kpis = (const struct kpi[]){{KPI(VALUE, "mae", "mean absolute error", mae), .importance = KPI_OUTCOME,
 									 .unit = UNIT_OF_VALUES, .shown = {.heading = "mae", .decimals = 4},
 									 .help = "mean absolute error of the decided values"},
-		{KPI(VALUE, "rmse", "root mean square error", rmse), .unit = UNIT_OF_VALUES,
+		{KPI(VALUE, "rmse", "root mean square error", rmse), .repeats = KPI_REDUNDANT, .unit = UNIT_OF_VALUES,
 			.help = "root mean squared error of the decided values"},
 		{KPI(SHARE, "corruption_rate", "corrupted decisions", corruption_rate), .importance = KPI_OUTCOME,
 			.share_of = "decided", .shown = {.heading = "corrupted", .decimals = 4},

@@ -21,20 +21,22 @@ static double block_time_mean(const struct measured *run)
 const struct kpi_table agreement_kpis = {
 	.kpis =
 		(const struct kpi[]){
-			{KPI(TIME, "commit_mean_s", "mean time until n-f validators commit", commit_mean),
+			{KPI(TIME, "commit_mean_s", "mean time until n-f validators commit", commit_mean), .repeats = KPI_REDUNDANT,
 				.shown = {.heading = "commit ms", .scale = 1e3, .decimals = 3},
 				.help =
 					"mean time from the sending of a proposal until n-f validators have committed it, or all live "
 					"ones if they are fewer but enough for progress; a commit after the last answer counts only if it is the first"},
-			{KPI(TIME, "commit_p50_s", "median time until n-f validators commit", commit_p50),
+			{KPI(TIME, "commit_p50_s", "median time until n-f validators commit", commit_p50), .repeats = KPI_REDUNDANT,
 				.help = "median of the time to commit (see `commit_mean_s`)"},
-			{KPI(TIME, "commit_p99_s", "time until n-f commit, 99th percentile", commit_p99),
+			{KPI(TIME, "commit_p99_s", "time until n-f commit, 99th percentile", commit_p99), .repeats = KPI_REDUNDANT,
 				.help = "99 % quantile of the time to commit (see `commit_mean_s`)"},
 			{KPI(TIME, "proposer_commit_mean_s", "proposer's mean time to commit", proposer_commit_mean),
+				.repeats = KPI_REDUNDANT,
 				.help = "mean time from the sending of a proposal until the proposer itself has committed it"},
-			{KPI(COUNT, "instances", "instances", instances), .covers = COVERS_ALL, .neither_is_better = true,
-				.help = "instances that at least one validator has committed"},
-			{KPI(TIME, "block_time_mean_s", "mean time between blocks", block_time_mean), .since = 3,
+			{KPI(COUNT, "instances", "instances", instances), .repeats = KPI_REDUNDANT, .covers = COVERS_ALL,
+				.neither_is_better = true, .help = "instances that at least one validator has committed"},
+			{KPI(TIME, "block_time_mean_s", "mean time between blocks", block_time_mean), .repeats = KPI_REDUNDANT,
+				.since = 3,
 				.help = "mean time between the proposals of consecutive committed instances, over the whole run; it "
 						"includes failed views and the time in which leaders wait for requests"},
 			{0}},

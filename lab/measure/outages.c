@@ -372,8 +372,8 @@ const struct kpi_table outage_kpis = {
 					"share of time in which no item has waited for longer than `kpi.within` (default 1 s); from the "
 					"first arrival to the last acceptance, or to the run's end if items are unanswered; the time after "
 					"a stall, which lasts as for `availability`, does not count as in time"},
-			{KPI(TIME, "outage_max_s", "longest outage", outage_max), .covers = COVERS_EVENTS,
-				.traits = KPI_OF_CONSENSUS | KPI_OF_OUTAGES, .event = &end_of_outage,
+			{KPI(TIME, "outage_max_s", "longest outage", outage_max), .repeats = "latency_mean_s",
+				.covers = COVERS_EVENTS, .traits = KPI_OF_CONSENSUS | KPI_OF_OUTAGES, .event = &end_of_outage,
 				.shown = {.heading = "outage ms", .scale = 1e3, .decimals = 1}, .shown_with = "outage_from_s",
 				.help =
 					"longest time in which items waited and none was accepted; a stall lasts as for `availability`"},
@@ -387,12 +387,13 @@ const struct kpi_table outage_kpis = {
 				.event = &answer_after_fault,
 				.help = "mean time from a fault's end until the next acceptance, excluding time in which no item "
 						"waited; 0 if the service was working when the fault ended"},
-			{KPI(TIME, "outage_from_s", "beginning of the first outage", outage_from), .covers = COVERS_ALL,
-				.neither_is_better = true, .traits = KPI_OF_CONSENSUS | KPI_OF_OUTAGES,
+			{KPI(TIME, "outage_from_s", "beginning of the first outage", outage_from), .repeats = KPI_REDUNDANT,
+				.covers = COVERS_ALL, .neither_is_better = true, .traits = KPI_OF_CONSENSUS | KPI_OF_OUTAGES,
 				.help =
 					"beginning of the first outage that a fault caused, even if the outage lasts until the run's end"},
-			{KPI(TIME, "fault_end_s", "end of the first fault", fault_end), .covers = COVERS_ALL,
-				.neither_is_better = true, .view = VIEW_RUN, .help = "when the first fault ended"},
+			{KPI(TIME, "fault_end_s", "end of the first fault", fault_end), .repeats = KPI_REDUNDANT,
+				.covers = COVERS_ALL, .neither_is_better = true, .view = VIEW_RUN,
+				.help = "when the first fault ended"},
 			{0}},
 	.view = VIEW_CLIENTS,
 };

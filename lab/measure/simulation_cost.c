@@ -12,10 +12,10 @@ static double proposals_refused(const struct measured *run)
 }
 
 const struct kpi_table work_kpis = {
-	.kpis = (const struct kpi[]){{KPI(COUNT, "events", "events", events), .covers = COVERS_ALL,
-									 .neither_is_better = true, .help = "events executed"},
-		{KPI(TIME, "simulated_s", "simulated time", simulated), .covers = COVERS_ALL, .neither_is_better = true,
-			.help = "simulated time at the end"},
+	.kpis = (const struct kpi[]){{KPI(COUNT, "events", "events", events), .repeats = KPI_REDUNDANT,
+									 .covers = COVERS_ALL, .neither_is_better = true, .help = "events executed"},
+		{KPI(TIME, "simulated_s", "simulated time", simulated), .repeats = KPI_REDUNDANT, .covers = COVERS_ALL,
+			.neither_is_better = true, .help = "simulated time at the end"},
 		{KPI(SHARE, "proposals_refused", "proposals refused", proposals_refused), .traits = KPI_OF_SYSTEM,
 			.help = "with `validation`: share of proposed values that found no quorum, because too many validators "
 					"refused them"},

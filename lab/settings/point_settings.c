@@ -252,6 +252,26 @@ static void put_start(struct target *target, enum settings_extent extent, const 
 	put(target, PHRASE("traits.start.%s.%zu", list, i), from_ns > 0 ? time : "");
 }
 
+static void put_kind(struct target *target, const char *key, const struct plugin_value *part)
+{
+	if (part != NULL && part->plugin != NULL) {
+		put(target, key, part->plugin->name);
+	}
+}
+
+/* The few keys by which the table chooses its KPIs. A file has all keys. */
+static void put_keys_of_table(struct target *target, const struct scenario *scenario)
+{
+	const struct workload_common *workload = scenario->workload.settings;
+	put_kind(target, "workload.arrivals.kind", workload == NULL ? NULL : &workload->arrivals);
+	put_kind(target, "workload.committee.kind", plugin_setting(&scenario->workload, "has a committee"));
+	put_kind(target, "scorer.kind", &scenario->scorer);
+	for (size_t i = 0; i < scenario->until.n; i++) {
+		const struct precision *precision = scenario->until.values[i].settings;
+		put(target, PHRASE("replications.until.%zu.kpi", i), precision->kpi);
+	}
+}
+
 struct point_settings *settings_of_scenario(const struct scenario_file *file, enum settings_extent extent)
 {
 	struct target target = {settings_create(), ALL_POINTS};
@@ -269,7 +289,6 @@ struct point_settings *settings_of_scenario(const struct scenario_file *file, en
 	const bool compares = compares_protocols(file);
 	for (target.point = 0; target.point < scenario_n_points(file); target.point++) {
 		const struct scenario *scenario = scenario_point(file, target.point);
-		const struct workload_common *workload = scenario->workload.settings;
 		put_traits(&target, scenario);
 		if (compares) {
 			put_default_timeouts(&target, file);
@@ -284,8 +303,8 @@ struct point_settings *settings_of_scenario(const struct scenario_file *file, en
 			for (struct scenario_part part = {0}; part_next(scenario, &part);) {
 				put_facts(&target, scenario, &part);
 			}
-		} else if (workload != NULL && workload->arrivals.plugin != NULL) { /* short runs matter under an open load */
-			settings_put(target.settings, target.point, "workload.arrivals.kind", workload->arrivals.plugin->name);
+		} else {
+			put_keys_of_table(&target, scenario);
 		}
 		for (size_t i = 0; i < scenario->attacks.n; i++) {
 			const struct plugin_value *attack = &scenario->attacks.values[i];

@@ -9,11 +9,6 @@ void advice_on_defaults(const struct summary *summary, struct note_list *notes)
 {
 }
 
-void advice_on_unseen_keys(
-	const struct summary *summary, const struct summary_columns *columns, struct note_list *notes)
-{
-}
-
 void advice_on_idle_keys(const struct summary *summary, struct diagnostics *diagnostics, struct note_list *notes)
 {
 }

@@ -29,8 +29,9 @@ extern const struct kpi_event first_alarm;
 			.more_is_better = true, .traits = KPI_OF_SYSTEM, .shown = {.heading = "noticed", .decimals = 2}, \
 			.help = \
 				"1 if the monitor raised an alarm about a false report or a drift, and 0 if it missed the change until the end of the run; undefined without a change"}, \
-		{KPI(TIME, "change_from_s", "beginning of the change", change_from), .covers = COVERS_ALL, \
-			.neither_is_better = true, .help = "time of the first false report or drift that a monitor can detect"}, \
+		{KPI(TIME, "change_from_s", "beginning of the change", change_from), .repeats = KPI_REDUNDANT, \
+			.covers = COVERS_ALL, .neither_is_better = true, \
+			.help = "time of the first false report or drift that a monitor can detect"}, \
 	{ \
 		KPI(VALUE, "false_alarms_per_1000", "false alarms in 1000 items", false_alarms), \
 			.traits = KPI_OF_SYSTEM, .shown = {.heading = "false alarms", .decimals = 2}, \

@@ -152,7 +152,9 @@ static const struct kpi own_kpis[] = {
 	{KPI(VALUE, "charged", "billed for parcels", charged), .covers = COVERS_ALL, .neither_is_better = true,
 		.view = VIEW_REPLICA, .unit = "ether",
 		.help = "`dimweight`: total bill of the decided parcels, after disputes"},
-	{KPI(VALUE, "overcharged", "billed too much", overcharged), .neither_is_better = true, .view = VIEW_REPLICA,
+	{KPI(VALUE, "overcharged", "billed too much", overcharged),
+		.shown = {.heading = "overcharged", .decimals = 4, .not_zero = true}, .shown_with = "overcharged",
+		.neither_is_better = true, .view = VIEW_REPLICA,
 		.help =
 			"`dimweight`: the excess of `charged` over the total bill for the true weights and volumes, divided by that bill; negative: billed too little"},
 	{KPI(COUNT, "disputes_opened", "disputes opened", disputes_opened), .covers = COVERS_ALL,

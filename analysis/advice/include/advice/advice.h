@@ -10,15 +10,11 @@ struct diagnostics;
 struct point_settings;
 struct results_file;
 struct summary;
-struct summary_columns;
 
 /* Adds all notes below the table. The summary must have its scenario, and its cells must be open. */
 void advice_on_sweep(const struct summary *summary, struct note_list *notes);
 /* Adds only those of them that name a default with its share. */
 void advice_on_defaults(const struct summary *summary, struct note_list *notes);
-/* Notes swept keys that change only KPIs beside these. */
-void advice_on_unseen_keys(
-	const struct summary *summary, const struct summary_columns *columns, struct note_list *notes);
 /* Notes each swept key whose values have not affected any run: in `notes` or, if that is NULL, at its place in the scenario. */
 void advice_on_idle_keys(const struct summary *summary, struct diagnostics *diagnostics, struct note_list *notes);
 /* Notes the settings that decide a comparison by the request's KPI, in the selected runs of its first result file. */

@@ -1,0 +1,98 @@
+/* Finds and prints the KPIs that a sweep changes beside those of its table. Every stored KPI is a candidate, so the width of
+ * the screen decides only where a KPI stands. */
+#include "summary/summary_runs.h"
+
+#include "analysis/short_runs.h"
+#include "base/text_wrap.h"
+
+#include <math.h>
+#include <string.h>
+
+#define CHANGE_MIN .05 /* of the larger mean */
+
+struct ends {
+	size_t points[2]; /* with the lowest and the highest mean */
+	double low, high; /* NaN: no point has a value */
+	bool has_gaps;    /* some point has none */
+};
+
+static struct ends find_ends(const struct summary *summary, size_t kpi)
+{
+	struct ends ends = {.low = NAN, .high = NAN};
+	summary_measure(summary, kpi);
+	for (size_t p = 0; p < summary->n_points; p++) {
+		const struct pivot_cell *cell = summary_cell(summary, p);
+		if (!summary_omits(summary, p) && cell->counts.n_runs > 0) {
+			ends.low = fmin(ends.low, cell->shown.mean);
+			ends.high = fmax(ends.high, cell->shown.mean);
+			ends.points[0] = cell->shown.mean == ends.low ? p : ends.points[0];
+			ends.points[1] = cell->shown.mean == ends.high ? p : ends.points[1];
+			ends.has_gaps |= cell->shown.n == 0;
+		}
+	}
+	return ends;
+}
+
+/* Do the extreme means differ clearly and beyond chance, or do only some points have a value? */
+static bool differs(const struct summary *summary, size_t kpi)
+{
+	const struct pivot *pivot = &summary->cells->pivot;
+	const struct ends ends = find_ends(summary, kpi);
+	const double size = fmax(fabs(ends.low), fabs(ends.high));
+	if (!(size > 0) || ((pivot->meaning.traits & KPI_RATE) != 0 && pivot_short_words(pivot) != NULL)) {
+		return false;
+	}
+	const struct interval change = cell_difference(
+		summary_cell(summary, ends.points[0]), summary_cell(summary, ends.points[1]));
+	return ends.has_gaps || (ends.high - ends.low >= CHANGE_MIN * size && !(change.low <= 0));
+}
+
+static bool repeats_another(const struct summary *summary, const struct kpi *kpi)
+{
+	if (kpi->repeats == NULL) {
+		return false;
+	}
+	const int other = kpi_find(summary->kpis, kpi->repeats);
+	return other < 0 || differs(summary, (size_t)other);
+}
+
+struct summary_columns summary_find_others(
+	const struct summary *summary, const struct summary_columns *usual, const struct summary_columns *shown)
+{
+	struct summary_columns others = {0};
+	for (size_t i = 0; i < summary->kpis->n && summary_n_shown(summary) > 1; i++) {
+		const struct kpi *kpi = summary->kpis->kpis[i];
+		if (summary_columns_have(shown, i) || !kpi_is_stored(kpi) || !summary_suits(summary, kpi)) {
+			continue;
+		}
+		const bool is_specific = kpi->shown_with != NULL || kpi->shown.not_zero;
+		const bool lacks_room = summary_columns_have(usual, i) && (is_specific || kpi->importance > KPI_COST);
+		if (lacks_room ? !isnan(find_ends(summary, i).low) : !repeats_another(summary, kpi) && differs(summary, i)) {
+			others.kpis[others.n++] = i;
+		}
+	}
+	return others;
+}
+
+void summary_print_others(
+	const struct summary *summary, const char *start, const struct summary_columns *others, FILE *out)
+{
+	const size_t width = text_screen_width(SIZE_MAX);
+	size_t column = text_n_characters(start);
+	fputs(start, out);
+	for (size_t i = 0; i < others->n; i++) {
+		const struct ends ends = find_ends(summary, others->kpis[i]);
+		char means[2][64];
+		const char *unit = summary_format(summary, others->kpis[i], ends.points, 2, means).unit;
+		means[0][strcspn(means[0], " ")] = '\0'; /* before the interval */
+		means[1][strcspn(means[1], " ")] = '\0';
+		const struct note_phrase entry = note_phrase("%s %s%s%s%s%s%s", summary->kpis->kpis[others->kpis[i]]->name,
+			means[0], ends.low == ends.high ? "" : PHRASE(" to %s", means[1]), unit[0] == '\0' ? "" : " ", unit,
+			ends.has_gaps ? " (some rows)" : "", i + 1 < others->n ? ";" : "");
+		const size_t length = text_n_characters(entry.text);
+		const bool fits = column + 1 + length <= width;
+		fprintf(out, "%s%s", fits ? " " : "\n  ", entry.text);
+		column = (fits ? column + 1 : 2) + length;
+	}
+	fputc('\n', out);
+}
