@@ -48,33 +48,6 @@ static size_t alike(const char *a, const char *b)
 	return n;
 }
 
-static void cut(char *out, size_t size, const char *const *names, size_t n, size_t i, size_t max_characters)
-{
-	assert(max_characters >= 8);
-	const char *name = names[i];
-	size_t length = count(name);
-	if (length <= max_characters) {
-		snprintf(out, size, "%s", name);
-		return;
-	}
-	size_t differs = 0;
-	for (size_t k = 0; k < n; k++) {
-		size_t common = strcmp(names[k], name) == 0 ? 0 : alike(names[k], name);
-		differs = common > differs ? common : differs;
-	}
-	if (differs < max_characters - 1) {
-		snprintf(out, size, "%.*s…", (int)(character(name, max_characters - 1) - name), name);
-		return;
-	}
-	size_t n_head = max_characters / 3, n_tail = max_characters - n_head - 1;
-	size_t start = differs - n_tail / 3;
-	bool to_end = length - start <= n_tail;
-	start = to_end ? length - n_tail : start;
-	const char *head = character(name, n_head), *tail = character(name, start);
-	const char *end = character(name, to_end ? length : start + n_tail - 1);
-	snprintf(out, size, "%.*s…%.*s%s", (int)(head - name), name, (int)(end - tail), tail, to_end ? "" : "…");
-}
-
 static void number(char *out, size_t size, const char *name, size_t value)
 {
 	const char *kind = name + strspn(name, "[{");
@@ -84,35 +57,16 @@ static void number(char *out, size_t size, const char *name, size_t value)
 	snprintf(out, size, "(%zu) %.*s…", value, (int)n, name);
 }
 
-static bool has_namesake(const struct short_names *shortened, const char *const *names, size_t i)
-{
-	for (size_t k = 0; k < shortened->n; k++) {
-		if (strcmp(shortened->texts[k], shortened->texts[i]) == 0 && strcmp(names[k], names[i]) != 0) {
-			return true;
-		}
-	}
-	return false;
-}
-
 struct short_names names_shorten(const char *const *names, size_t n, struct name_room room)
 {
 	assert(room.n_characters >= 16 && room.n_bytes >= 64);
 	struct short_names shortened = {n, memory_zeroed(n, sizeof(char *)), memory_zeroed(n, sizeof(enum name_form))};
 	const size_t size = 4 * room.n_characters + 1;
 	for (size_t i = 0; i < n; i++) {
-		size_t width = room.n_characters;
 		shortened.texts[i] = memory_zeroed(size, 1);
-		do {
-			cut(shortened.texts[i], size, names, n, i, width--);
-		} while (strlen(shortened.texts[i]) > room.n_bytes);
-		shortened.forms[i] = strcmp(shortened.texts[i], names[i]) == 0 ? NAME_WHOLE : NAME_CUT;
-	}
-	bool needs_numbers = false;
-	for (size_t i = 0; i < n && !needs_numbers; i++) {
-		needs_numbers = shortened.forms[i] == NAME_CUT && has_namesake(&shortened, names, i);
-	}
-	for (size_t i = 0; i < n && needs_numbers; i++) {
-		if (shortened.forms[i] == NAME_CUT) {
+		if (count(names[i]) <= room.n_characters && strlen(names[i]) <= room.n_bytes) {
+			snprintf(shortened.texts[i], size, "%s", names[i]);
+		} else {
 			shortened.forms[i] = NAME_NUMBERED;
 			number(shortened.texts[i], size, names[i], room.n_before + i + 1);
 		}

@@ -25,7 +25,8 @@ static bool means_level(
 	const bool has_longer_name = strstr(shown, " affected node") != NULL || factor->whose[0] != '\0';
 	return strcmp(what, shown) == 0 || (has_longer_name && strcmp(what, plain) == 0) ||
 		(!level_number(factor->levels[level], &number) &&
-			(factor_reads(factor, level, what) || strcmp(what, written[1].texts[level]) == 0));
+			(factor_reads(factor, level, what) || strcmp(what, factor_whole_name(factor, level)) == 0 ||
+				strcmp(what, written[1].texts[level]) == 0));
 }
 
 /* Refuses a given name that another level has as well. */

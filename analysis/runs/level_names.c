@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define NARROW 16                   /* characters */
 #define LABEL_ROOM (LABEL_MAX - 10) /* bytes that text_clean leaves whole */
 
 void level_names_destroy(struct level_names *names)
@@ -20,14 +21,15 @@ void level_names_destroy(struct level_names *names)
 	free(names);
 }
 
-void frame_reserve_numbers(const struct frame *frame)
+void frame_reserve_numbers(const struct frame *frame, bool is_narrow)
 {
 	size_t n_taken = 0;
 	for (const struct factor *factor = frame->factors; factor < frame->factors + frame->n_factors; factor++) {
 		bool has_long = false;
 		for (size_t level = 0; level < factor->n_levels; level++) {
-			has_long |= strlen(factor->shown[level]) > TIC_SHOWN;
+			has_long |= strlen(factor->shown[level]) > (is_narrow ? NARROW : TIC_SHOWN);
 		}
+		factor->names->is_narrow = is_narrow;
 		factor->names->n_before = n_taken;
 		n_taken += has_long ? factor->n_levels : 0;
 	}
@@ -44,7 +46,7 @@ void frame_share_names(const struct frame *frame, const struct frame *wider)
 static const char *const *whole_names(const struct factor *factor)
 {
 	if (factor->names->whole.texts == NULL) {
-		factor->names->whole = levels_in_words(factor_words_key(factor), factor->shown, factor->n_levels, true);
+		factor->names->whole = levels_in_words(factor_words_key(factor), factor->shown, factor->n_levels);
 	}
 	return (const char *const *)factor->names->whole.texts;
 }
@@ -62,6 +64,9 @@ void factor_describe(const struct factor *factor, size_t level, char *out, size_
 static const struct short_names *names_of_width(const struct factor *factor, size_t width)
 {
 	struct level_names *all = factor->names;
+	if (all->is_narrow || (all->wider != NULL && all->wider->names->is_narrow)) {
+		width = NARROW;
+	}
 	size_t i = 0;
 	while (all->by_width[i].width != width && all->by_width[i].width != 0) {
 		i++;

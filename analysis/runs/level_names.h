@@ -7,7 +7,7 @@
 
 #include "frame.h"
 
-#define NAME_WIDTHS 5 /* that callers ask for */
+#define NAME_WIDTHS 6 /* that callers ask for */
 
 /* Zeroed memory is valid. */
 struct level_names {
@@ -19,11 +19,12 @@ struct level_names {
 	const struct short_names **numbered; /* by level: the names in which it was handed out with a number, or NULL */
 	size_t n_before;                     /* as in struct name_room */
 	const struct factor *wider; /* the same key with more levels, whose shortened names these take; NULL: none */
+	bool is_narrow;             /* all but the shortest names get numbers */
 };
 
 void level_names_destroy(struct level_names *names);
-/* Gives each key of a filled frame its own range of numbers. */
-void frame_reserve_numbers(const struct frame *frame);
+/* Gives each key of a filled frame its own range of numbers. Narrow names let a figure be lower. */
+void frame_reserve_numbers(const struct frame *frame, bool is_narrow);
 /* Lets a frame with some runs of `wider` use its shortened names, so that one name means one value in all panels. */
 void frame_share_names(const struct frame *frame, const struct frame *wider);
 

@@ -247,10 +247,10 @@ TEST(test_lists_in_words)
 		{alike, 2, 1, "2, 3"}, {faults, 3, 0, "none"}, {faults, 3, 2, "partition, groups 0, 7"},
 		{crashes, 5, 0, "crash, validator 4"}, {crashes, 5, 1, "crash, validators 0, 3"},
 		{crashes, 5, 2, "crash, the leader"}, {crashes, 5, 3, "pause, validator 4"},
-		{words, 2, 0, "of a + b + c + d + e + f"}, {groups, 2, 0, "0, 1 | 2–4 | 7"}};
+		{words, 2, 0, "of, x a + b + c + d + e + f"}, {groups, 2, 0, "0, 1 | 2–4 | 7"}};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		char shown[200];
-		level_short(shown, sizeof(shown), "attacks.0", cases[i].levels, cases[i].n, cases[i].level, 24);
+		level_short(shown, sizeof(shown), "attacks.0", cases[i].levels, cases[i].n, cases[i].level, 48);
 		assert_string_equal(shown, cases[i].expected);
 	}
 	assert_words(attacks, 2, 0, "alie, count 0"); /* of a key that is no attack */

@@ -48,8 +48,10 @@ TEST(classes_have_labels_that_differ)
 	write_file("names.txt", "ok = sound\n");
 	write_file("s.yaml",
 		"{protocol: central, workload: {kind: readings, data: t.csv}, aggregator: majority, record: [confusion]}");
-	expect(RUN PLOT "--kind confusion --names names.txt && grep '^set ytics scale' f.gp | grep \"t A'.*t B'.*'sound'\"",
-		0, NULL);
+	expect(RUN PLOT
+		"--kind confusion --names names.txt && grep '^set ytics scale' f.gp | grep \"(1) leak.*(2) leak.*'sound'\" && "
+		"$SYNOD plot r.h5 --kind confusion --note none -o g.svg",
+		0, "(2) is leak in the cooling circuit B.");
 	/* No font has this character for private use. */
 	expect("command -v fc-list || { echo no installed font; exit; }; "
 		   "$SYNOD plot r.h5 --kind confusion -o both && grep -q \U0010fffd both/confusion.svg",

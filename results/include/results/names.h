@@ -10,7 +10,7 @@ struct name_room {
 	size_t n_before;              /* numbers that other lists of names have taken */
 };
 
-enum name_form { NAME_WHOLE, NAME_CUT, NAME_NUMBERED };
+enum name_form { NAME_WHOLE, NAME_NUMBERED };
 
 struct short_names {
 	size_t n;
@@ -18,9 +18,7 @@ struct short_names {
 	enum name_form *forms;
 };
 
-/* Shortens n names (UTF-8) together. An ellipsis replaces the end of a long name, or its middle if the most similar other
- * name differs only later. If two results would be equal, the long names get numbers instead, as in "(2) crash…", which the
- * caller must explain. O(n * length) for each long name. */
+/* Each of n names (UTF-8) stays whole if it fits. Otherwise it gets a number, as in "(2) crash…", which the caller must explain. */
 struct short_names names_shorten(const char *const *names, size_t n, struct name_room room);
 /* Accepts zeroed names. */
 void short_names_finish(struct short_names *names);
