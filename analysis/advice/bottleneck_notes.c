@@ -47,8 +47,6 @@ static const struct {
 		NULL},
 	[BOTTLENECK_WINDOW] = {"the number of open proposals limits", "requests wait until one is decided",
 		"`protocol.window`, and `watermark_window` of PBFT"},
-	[BOTTLENECK_CLIENTS] = {"the clients limit", "each waits for an answer before its next request",
-		"`workload.clients`, `outstanding`"},
 	[BOTTLENECK_WORKER_PROCESSOR] = {"the CPUs of the mempool's workers limit", NULL,
 		"`mempool.workers`, the costs in `node`"},
 	[BOTTLENECK_WORKER_CARD] = {"the network interfaces of the mempool's workers limit", NULL,
@@ -182,18 +180,6 @@ static bool has_limit(const struct summary *summary, size_t point, const struct 
 		(limit->bottleneck != BOTTLENECK_DELAYS || limit_of(summary, run, context)->batch == limit->batch);
 }
 
-/* Has one of these runs clients in several regions? */
-static bool has_distant_clients(const struct summary *summary, const size_t *runs, size_t n)
-{
-	bool has = false;
-	for (size_t i = 0; i < n && !has; i++) {
-		const struct scenario *scenario = scenario_point(summary->file, runs[i] / summary->n_replications);
-		const struct workload_common *workload = scenario->workload.settings;
-		has = plugin_declares(&scenario->network.latency, "places validators in regions") && workload->clients > 1;
-	}
-	return has;
-}
-
 static bool has_slow_nodes(const struct summary *summary, size_t point)
 {
 	const struct plugin_list *faults = &scenario_point(summary->file, point)->faults;
@@ -211,9 +197,6 @@ static void note_limit(const struct summary *summary, const struct wanted_limit 
 	const size_t n = summary_select(summary, has_limit, wanted), *noted = summary->cells->noted;
 	if (n == 0) {
 		return;
-	}
-	if (limit->bottleneck == BOTTLENECK_CLIENTS && has_distant_clients(summary, noted, n)) {
-		why = "each waits for its answer, so near ones weigh more in the latency";
 	}
 	size_t busiest = noted[0];
 	for (size_t i = 1; i < n; i++) {
@@ -275,7 +258,7 @@ void bottleneck_notes(const struct summary *summary, struct note_list *notes)
 		while (t < n_told && !has_limit(summary, r / summary->n_replications, &summary->runs[r], &told[t])) {
 			t++;
 		}
-		if (limits[r].bottleneck != BOTTLENECK_NONE && t == n_told) {
+		if (words[limits[r].bottleneck].limit != NULL && t == n_told) {
 			told[n_told] = (struct wanted_limit){limits, limits[r]};
 			note_limit(summary, &told[n_told++], notes);
 		}

@@ -82,6 +82,8 @@ static void emit_scalar(const struct tree *tree, struct text *out)
 {
 	if (tree_is_null(tree)) {
 		text_add(out, "~");
+	} else if (!strcmp(tree->text, "null")) {
+		text_add(out, "\"null\"");
 	} else {
 		tree_emit_scalar(tree->text, out);
 	}

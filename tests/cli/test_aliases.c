@@ -60,8 +60,8 @@ TEST(f_attackers_at_each_size)
 		0, NULL);
 	expect("$SYNOD show f.h5 --summary", 0, "`count: f` under pbft is 1 of 4, 2 of 8, 5 of 16, 10 of 32");
 	expect("$SYNOD show f.h5 --latex", 0, "count: f under raft is 1 of 4, 3 of 8, 7 of 16, 15 of 32");
-	expect("$SYNOD plot f.h5 --kind line --kpi messages --format svg -o figures && grep -h tolerates figures/*.svg", 0,
-		NULL);
+	expect("$SYNOD plot f.h5 --kind line --kpi messages --format svg -o figures && grep -h 'f attackers' figures/*.svg",
+		0, NULL);
 	expect("$SYNOD run f.yaml --set faulty=1", 0, "under raft is 1 of 4, 1 of 8, 1 of 16, 1 of 32");
 	expect("$SYNOD check f.yaml --set 'workload={kind: fltrain, population: 50}' --set attacks.0.kind=sign-flip", 1,
 		"chooses clients");

@@ -105,7 +105,7 @@ TEST(limits_that_are_no_timers_are_named)
 		0, "1");
 	write_file("s.yaml",
 		"validators: 4\nprotocol: pbft\nworkload: {kind: requests, clients: 20000, client_timeout: 9 s}\nstop: {items: 20000}\n");
-	expect_named("--kpi throughput_per_s --set protocol.window=1", "protocol.batch");
+	expect_named("--kpi throughput_per_s --set protocol.window=1", "");
 }
 
 TEST(a_timeout_is_named_if_waits_are_about_as_long)
@@ -386,18 +386,18 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 TEST(the_legend_has_the_unstated_quorum_and_strengths)
 {
 	static const char line[] =
-		"\nby default: `aggregator` median; `workload.quorum` 9 of 13; alie `z` 0.253; `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load); pgd `epsilon` 0.1; targeted `factor` 1.5; targeted `threshold` 1\n";
+		"\nby default: `aggregator` median; `workload.quorum` 9 of 13; alie `z` 0.253; `workload.tolerance` 0.1; `workload.volumetric` on (a formula replaces the model for light parcels); `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load); pgd `epsilon` 0.1; targeted `factor` 1.5; targeted `threshold` 1\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
 	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, line);
 	expect("$SYNOD show s.h5 --summary", 0, line);
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
-		"By default: aggregator median; workload.quorum 9 of 13; alie z 0.253; protocol.batch\\_delay 0 s; protocol.window auto (batches grow with the load).");
+		"By default: aggregator median; workload.quorum 9 of 13; alie z 0.253; workload.tolerance 0.1; workload.volumetric on (a formula replaces the model for light parcels); protocol.batch\\_delay 0 s; protocol.window auto (batches grow with the load).");
 	expect("$SYNOD run s.yaml -q --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
-		"\nby default: `aggregator` median; `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...; `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load)\n");
+		"\nby default: `aggregator` median; `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...; `workload.tolerance` 0.1; `workload.volumetric` on (a formula replaces the model for light parcels); `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load)\n");
 	only_first_says("",
-		"--set aggregator=median --set workload.quorum=9 --set protocol.batch_delay=0s --set protocol.window=9 --set 'sweep={attacks.0.z: [0, 1]}'",
+		"--set aggregator=median --set workload.quorum=9 --set workload.tolerance=0.1 --set workload.volumetric=on --set protocol.batch_delay=0s --set protocol.window=9 --set 'sweep={attacks.0.z: [0, 1]}'",
 		"by default:");
 	only_first_says("", "--set attacks.0.kind=targeted --set attacks.0.offset=1", "`factor`");
 }

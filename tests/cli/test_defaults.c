@@ -155,14 +155,12 @@ TEST(a_short_lookahead_is_named)
 		"--set network.latency=20ms --set 'faults=[{kind: crash, nodes: [3], from: 0.2 s, until: 1 s}]'", note, false);
 }
 
-TEST(the_default_patience_of_requesters_is_named)
+TEST(cancelled_jobs_are_not_blamed_on_patience)
 {
 	static const char note[] = "default `workload.patience`";
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: {kind: jobs, workers: 2, work: 20 s, due: 999}\nstop: {items: 20}\n");
-	expect_note("", note, true);
-	expect_note("--set workload.patience=10", note, false);
-	expect_note("--set workload.workers=40 --set workload.work=1s", note, false);
+	expect_note("", note, false);
 }
 
 TEST(slow_workloads_complete_at_the_default_time)

@@ -41,7 +41,7 @@ TEST(a_long_table_is_shortened_only_on_a_terminal)
 	expect(ON_SCREEN("run s.yaml -q -o s.h5") "cat screen", 0,
 		"the first 60 of 63 points\nall these runs completed; `--long`");
 	expect("grep -c '^[1-9]00 B ' screen", 0, "60\n");
-	expect("grep '^note: ' screen", 0, "the clients limit the throughput");
+	expect("grep '^by default: ' screen", 0, "protocol.window");
 	expect(ON_SCREEN("show s.h5 --summary") "cat screen", 0, "the first 60 of 63 points");
 	expect(ON_SCREEN("show s.h5 --summary --long") "grep '^900 B  *9 ' screen", 0, NULL);
 	expect("$SYNOD show s.h5 --summary >all && ! grep 'the first' all && grep '^900 B  *9 ' all", 0, NULL);

@@ -106,7 +106,7 @@ TEST(the_summary_has_only_the_notes_and_violations_of_the_chosen_points)
 		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=raft >said && ! grep -e view_timeout -e Safe said && cat said",
 		0, "is unsafe");
 	expect(
-		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w 'attacks.0.nodes=[]' >said && ! grep -e 'is unsafe' -e 'the default' said && cat said",
+		"$SYNOD show s.h5 --summary --long --kpi mae,latency_mean_s -w 'attacks.0.nodes=[]' >said && ! grep -e 'is unsafe' -e 'the default' said && cat said",
 		0, "note: only some points repeat");
 	expect("cat said", 0, "unsafe or unfinished runs occur at 2 of the others");
 	expect("cat said", 0, "0 supported, 0 undecided, 1 contradicted");
