@@ -5,12 +5,19 @@ import math
 import os
 import random
 import subprocess
+import sys
 import tempfile
 from pathlib import Path
 
 
 def draw_between(rng: random.Random, low: float, high: float) -> float:
     return float(f"{math.exp(rng.uniform(math.log(low), math.log(high))):.3g}")
+
+
+def cases(usual):
+    """The numbers of the cases that the arguments [N [FIRST]] select."""
+    first = int(sys.argv[2]) if len(sys.argv) > 2 else 0
+    return range(first, first + (int(sys.argv[1]) if len(sys.argv) > 1 else usual))
 
 
 def number(text):
@@ -21,11 +28,14 @@ def number(text):
 
 
 class Study:
-    def __init__(self, scenario):
+    def __init__(self, scenario, tables=None):
+        """`tables` are CSV files by their names, as lists of rows."""
         self.scenario = scenario
         self.folder = tempfile.TemporaryDirectory()
         self.path = Path(self.folder.name)
         (self.path / "s.yaml").write_text(json.dumps(scenario))
+        for name, rows in (tables or {}).items():
+            (self.path / name).write_text("".join(",".join(map(str, row)) + "\n" for row in rows))
         self.call("run", "s.yaml", "-q", "-j", "1", "--no-table", "-o", "s.h5")
 
     def call(self, *words):
