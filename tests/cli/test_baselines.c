@@ -1,0 +1,72 @@
+/* Scorers and aggregators at their defaults, and the tables and figures of scorers. */
+#include "rule_outputs.h"
+
+#define PARCELS \
+	"validators: 10\nprotocol: {kind: none, replicas: one}\nworkload: {kind: dimweight, quorum: n, volumetric: off}\n" \
+	"aggregator: mean\nattacks: [{kind: gradient, fraction: 0.3}]\nstop: {items: 50}\n"
+#define MEAN_IS(condition) " | awk '{ sum += $1 } END { mean = sum / NR; print mean; exit !(" condition ") }'"
+
+TEST(the_classifier_suits_many_validators_and_a_long_memory)
+{
+	write_file("t.yaml", PARCELS "scorer: {kind: classifier}\n");
+	expect(KPI_OF("corruption_rate", "--set validators=80 --set replications=20") MEAN_IS("mean < .02"), 0, NULL);
+	expect(
+		KPI_OF("corruption_rate", "--set scorer.half_life=200 --set stop.items=3000") MEAN_IS("mean < .03"), 0, NULL);
+}
+
+TEST(a_rule_alone_keeps_its_released_default)
+{
+	expect(
+		"(seq 30; echo 60) >n.csv; $SYNOD eval classifier n.csv >a; $SYNOD eval classifier n.csv --set train=4000 | cmp - a",
+		0, NULL);
+	expect("$SYNOD eval classifier n.csv --set train=auto | cmp - a", 1, "differ");
+}
+
+TEST(a_table_that_teaches_nothing_is_refused)
+{
+	static const char *const cases[][2] = {{"0,0,a,1,0\n0,0,b,2,0\n0,0,c,3,0\n", "has 3 honest and 0 false"},
+		{"0,0,a,1,0\n0,1,b,2,1\n0,2,c,3,0\n", "at least three reports"},
+		{"0,0,a,1,0\n0,0,b,2,2\n0,0,c,3,1\n", "line 3 has another value"},
+		{"0,0,a,1,0\n0,0,b,2,1\n0,0,a,3,0\n", "repeats a run, item and node in line 4"}};
+	write_file("t.yaml", PARCELS "scorer: {kind: learned, data: t.csv}\n");
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		write_file("rows", cases[i][0]);
+		expect("echo run,item,node,sent,attacked | cat - rows >t.csv; $SYNOD check t.yaml", 1, cases[i][1]);
+	}
+	expect("echo run,item,node,sent,x | cat - rows >t.csv; $SYNOD check t.yaml", 1, "attacked");
+}
+
+TEST(each_replication_trains_with_its_own_seed)
+{
+	write_file("t.csv", "a,b,c,d,truth\n1,2,4,7,3\n");
+	write_file("t.yaml",
+		"protocol: central\nworkload: {kind: readings, data: t.csv, quorum: n}\nscorer: learned\n"
+		"aggregator: weighted-mean\nreplications: 3\n");
+	prints(KPI_OF("mae", "") " | sort -u | wc -l", "3");
+}
+
+TEST(the_scores_of_a_script_are_drawn)
+{
+	write_file("own.lua",
+		"function score(values)\n  local scores = {}\n"
+		"  for i, x in ipairs(values) do scores[i] = x > 1e5 and 0.25 or 0.75 end\n  return scores\nend\n");
+	write_file("t.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: dimweight, quorum: n, arrivals: 10 /s}\nstop: {items: 40}\n"
+		"attacks: [{kind: targeted, count: 1, offset: 1e6}]\nrecord: [series]\nsweep: {scorer: [none, reputation, own.lua]}\n");
+	expect(
+		"$SYNOD run t.yaml -q --force -o t.h5 >&2; $SYNOD show t.h5 --csv --table series | tail -1", 0, ",0.75,0.25\n");
+	expect(
+		"$SYNOD plot t.h5 --kind reputation --mark y=0.3 --note none -o f.svg && grep -q 'mean score' f.gp && grep -q 0.25 f.dat",
+		0, "There is no value for no scorer.");
+	expect("$SYNOD plot t.h5 --kind reputation -w scorer=reputation -o g.svg && cat g.gp", 0, "reputation over time");
+}
+
+TEST(a_working_variant_does_not_excuse_a_lenient_one)
+{
+	write_file("t.yaml", PARCELS "sweep: {scorer: [isolation, {kind: isolation, method: trees}]}\n");
+	expect(
+		"$SYNOD run t.yaml --set 'attacks=[{kind: targeted, count: 2, offset: 1e6}]' | grep 'note:.*trees.*threshold'",
+		0, NULL);
+}
+
+ALL_TESTS_WITH(make_folder, remove_folder);

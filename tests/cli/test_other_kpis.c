@@ -1,0 +1,68 @@
+/* The line of KPIs below the table of a sweep, and labels that must not mislead. */
+#include "rule_outputs.h"
+
+#define PARCELS \
+	"validators: 7\nprotocol: raft\nstop: {items: 20}\nworkload: {kind: dimweight, quorum: n}\nattacks: [{kind: random, count: 2}]\n"
+#define LINE "| sed -n 's/.*other KPIs: //p'"
+
+TEST(a_narrow_table_loses_no_kpi_and_breaks_no_entry)
+{
+	write_file("t.yaml", PARCELS "sweep: {scorer: [none, mad]}\n");
+	expect("COLUMNS=50 $SYNOD run t.yaml --force -o t.h5", 0, " false_accept_rate 0 to 100 %;");
+	expect("$SYNOD run t.yaml " LINE " >line; $SYNOD show t.h5 --summary " LINE " | cmp - line && cat line", 0,
+		"auc 0.5 to 1");
+	expect(
+		"$SYNOD show t.h5 --kpi $(tr ';' '\\n' <line | awk '{ print $1 }' | paste -s -d ,) >chosen && ! grep 'other KPIs' chosen",
+		0, NULL);
+	expect("$SYNOD show t.h5 --summary --long", 0, " auc");
+}
+
+TEST(a_kpi_that_repeats_another_appears_only_in_its_place)
+{
+	write_file(
+		"t.yaml", PARCELS "sweep: {validators: [7, 13], attacks.0.count: [0, 2], network.latency: [1 ms, 9 ms]}\n");
+	expect("$SYNOD run t.yaml | grep -E 'p99|p50|bytes|auc|accept'", 1, NULL);
+	write_file("t.yaml",
+		"validators: 4\nprotocol: raft\nstop: {items: 5}\nworkload: requests\nsweep: {workload.size: [100 B, 9 kB]}\n");
+	expect("COLUMNS=40 $SYNOD run t.yaml", 0, "bytes");
+}
+
+TEST(until_shows_its_kpi_and_takes_thirty_runs)
+{
+	write_file("t.yaml", PARCELS "replications: {until: {kpi: rmse, halfwidth: 1}}\n");
+	expect("$SYNOD run t.yaml | tee said | head -1 | grep rmse && cat said", 0, "over 30 replications");
+	expect("$SYNOD check t.yaml --set replications.max=12 >u.yaml && $SYNOD run u.yaml", 0, "over 12 replications");
+	expect(
+		"$SYNOD run t.yaml --set validators=31 --set seed=3 --set replications=2 --set 'attacks=[{kind: silent, count: 1}]'",
+		0, "Only followers attacked");
+}
+
+TEST(protocols_with_unequal_numbers_of_attackers_get_a_note)
+{
+	write_file("t.yaml", PARCELS "sweep: {protocol: [raft, pbft]}\n");
+	expect("$SYNOD run t.yaml --set attacks.0.count=f", 0, "`faulty` is 2 with pbft and 3 with raft");
+	expect("$SYNOD run t.yaml --set attacks.0.count=f --set faulty=2 | grep 'different faults'", 1, NULL);
+}
+
+/* Two of seven seats for about one of four seconds. */
+TEST(the_mean_of_the_seats_shows_a_removal)
+{
+	write_file("t.yaml",
+		"validators: 7\nprotocol: pbft\nnetwork: {latency: 1 ms}\nstop: {items: 40}\nworkload: {kind: dimweight, arrivals: {kind: regular, rate: 10 /s}}\n"
+		"attacks: [{kind: random, nodes: [5, 6]}]\nmembership: steps\nfaults: [{kind: step, node: leader, action: change-membership, members: [0, 1, 2, 3, 4], at: 1 s}]\n");
+	prints(KPI_OF("seats_of_attackers_mean", "") " | cut -c 1-4", "0.07");
+	expect("$SYNOD show t.h5 --kpi \"attackers' seats %\"", 0, "28.6");
+}
+
+TEST(a_low_figure_prints_its_caption_and_then_numbers_its_names)
+{
+	write_file("t.yaml",
+		PARCELS
+		"replications: 3\nzip: {aggregator: [mean, median, krum], case: ['null', consensus with ML scoring and the median, consensus with ML scoring and plain Krum]}\n");
+	expect("$SYNOD run t.yaml --force -o t.h5 && $SYNOD run t.h5", 0, "\nnull ");
+	expect("$SYNOD plot t.h5 --kind box --kpi mae --height 9cm -o f.svg && ! grep '(2)' f.svg", 0, NULL);
+	expect("$SYNOD plot t.h5 --kind box --kpi mae --height 3.9cm -o f.svg", 0,
+		"(2) is consensus with ML scoring and the median.");
+}
+
+ALL_TESTS_WITH(make_folder, remove_folder);
