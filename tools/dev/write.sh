@@ -56,6 +56,7 @@ figures() {
 	figure training-with-neighbours training-with-neighbours --kind panels
 	figure certificates certificates --kind line --kpi commit_mean_s --x network.latency.value --by protocol
 	./build/synod run ensembles -q --set 'predictor={kind: linear, train: 500}' -o "$figures/ensembles.h5" >/dev/null
+	figure byzantine-leader byzantine-leader --kind panels
 	figure rivals rivals --kind panels
 	figure committees committees --kind panels
 	figure membership-long membership --kind panels
