@@ -1,5 +1,5 @@
 # Which defence has the smallest error, without an attack, under simple attacks, and against attackers who know it?
-title: Five defences against three attackers in ten
+title: Defences against three attackers in ten
 validators: 10
 protocol: {kind: pbft, batch_delay: 50 ms}   # larger batches are quicker to simulate
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
@@ -14,8 +14,8 @@ sweep:
     - {kind: targeted, count: 3}
     - {kind: adaptive, count: 3, search: quick, reach: 1000}   # the plain mean's error grows with `reach`
 zip:
-  aggregator: [mean, mean,       median, median,     krum]
-  scorer:     [none, classifier, none,   classifier, none]
+  aggregator: [mean, mean,       median, median,     krum, mean]
+  scorer:     [none, classifier, none,   classifier, none, learned]
 claims:
   - says: Without an attack, the plain mean beats the median and Krum.
     that: mae higher
@@ -30,11 +30,19 @@ claims:
     in: every run
     where: [attacks.0!=honest, aggregator=mean, scorer=none]
     than: [scorer=classifier]
-  - says: Against `adaptive`, the plain median beats the mean and Krum.
+  - says: Against `adaptive`, the plain median beats Krum, and the mean without `learned`.
     that: mae higher
-    where: [attacks.0=adaptive, aggregator!=median]
+    where: [attacks.0=adaptive, aggregator!=median, scorer!=learned]
     than: [aggregator=median, scorer=none]
   - says: Against `adaptive`, the classifier makes the median worse.
     that: mae higher
     where: [attacks.0=adaptive, aggregator=median, scorer=classifier]
     than: [scorer=none]
+  - says: Under the simple attacks, the mean with `learned` beats the median and Krum.
+    that: mae higher
+    where: [attacks.0=random, attacks.0=targeted, aggregator!=mean]
+    than: [aggregator=mean, scorer=learned]
+  - says: Against `adaptive`, `learned` protects the mean better than the classifier.
+    that: mae higher
+    where: [attacks.0=adaptive, aggregator=mean, scorer=classifier]
+    than: [scorer=learned]

@@ -147,6 +147,14 @@ class Rules(unittest.TestCase):
                 exec(example.replace('"items": 50', '"items": 1'), {"__name__": "__main__"})
         self.assertIn("attacks tried", printed.getvalue())
 
+    def test_an_own_model_meets_the_learned_scorer(self):
+        page = Path(os.environ["SOURCE"], "docs/topics/scorers.md").read_text()
+        example, names = re.search(r"^```python\n(.*?)^```", page, re.M | re.S)[1], {"__name__": "__main__"}
+        with contextlib.redirect_stdout(io.StringIO()):
+            exec(example.replace('"replications": 2', '"replications": 1, "stop.items": 40'), names)
+        accepted = names["test"].runs.query("case == 'gradient'").false_accept_rate
+        self.assertLess(accepted.iloc[1], accepted.iloc[0] / 2)
+
     def test_the_example_of_the_readme(self):
         page = Path(os.environ["SOURCE"], "README.md").read_text()
         example, shown = re.search(r"^```python\n(.*?)^```\n```text\n(.*?)^```", page, re.M | re.S).groups()
