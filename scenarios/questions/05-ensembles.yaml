@@ -12,6 +12,7 @@
 #
 # Searches, with the options of `synod explore`:
 #   three attackers: --worst corruption_rate --liars 3 --runs 400 --set 'sweep={aggregator: [median]}' --set 'zip={protocol: [none]}' --set 'predictor={kind: linear, train: 300}'
+#   three leaders: --worst corruption_rate --liars 3 --runs 400 --set 'sweep={aggregator: [median]}' --set 'zip={protocol: [raft]}' --set 'predictor={kind: linear, train: 300}'
 title: Ensembles and robust aggregators under attack
 seed: 25
 replications: 10

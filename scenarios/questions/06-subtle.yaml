@@ -13,6 +13,7 @@
 #
 # Searches, with the options of `synod explore`:
 #   three attackers: --worst mae --liars 3 --runs 400 --set protocol=none --set 'sweep={scorer: [mad]}'
+#   three leaders: --worst mae --liars 3 --runs 400 --set 'sweep={scorer: [mad]}'
 title: Detection of subtle attacks
 seed: 26
 replications: 20

@@ -54,7 +54,7 @@ Yes, a fast path in PBFT saves one round of votes. If all updates use different 
 
 *Theory:* the fast path takes two message delays (20 ms) instead of three (30 ms).
 
-*Limits:* the fast path needs all votes. It saves little $(ends "$far"): clients wait $(at "$far" of latency_mean_s ms on 0) instead of $(at "$far" of latency_mean_s ms off 0). It does harm $(ends "$silent"): they wait $(at "$silent" of latency_mean_s ms on 0) instead of $(at "$silent" of latency_mean_s ms off 0). Under the worst attack found for one attacker, $(at "one attacker" attack on), they wait $(at "one attacker" worst latency_mean_s ms on).
+*Limits:* the fast path needs all votes. It saves little $(ends "$far"): clients wait $(at "$far" of latency_mean_s ms on 0) instead of $(at "$far" of latency_mean_s ms off 0). It does harm $(ends "$silent"): they wait $(at "$silent" of latency_mean_s ms on 0) instead of $(at "$silent" of latency_mean_s ms off 0). Under the worst attack found for one attacker of PBFT, $(at "one attacker" attack on), they wait $(at "one attacker" worst latency_mean_s ms on).
 END
 }
 
@@ -117,7 +117,7 @@ Four validators under Raft or PBFT. The target is to weigh 90 % of the parcels w
 
 Parcels are late only until the leader is replaced: later, PBFT achieves $(at "after the first ten seconds" of within % pbft 4 0). So the target is missed $(ends "$short") (Raft: $(at "$short" of within % raft 4 0), PBFT: $(at "$short" of within % pbft 4 0)). It is also missed $(ends "$tight") (Raft: $(at "$tight" of within % raft 4 0)).
 
-A million parcels cost $(of cost_per_item "$" raft 4 1) under Raft and $(of cost_per_item "$" pbft 4 1) under PBFT. If one validator falsifies weights, $(of corruption_rate % pbft 4 1) of the decisions are wrong. Unlike Raft, PBFT also stays consistent under attacks on the protocol (question 04), but it misses the target. Under the worst attack found, $(at "one attacker" attack), it achieves $(at "one attacker" worst within %).
+A million parcels cost $(of cost_per_item "$" raft 4 1) under Raft and $(of cost_per_item "$" pbft 4 1) under PBFT. If one validator falsifies weights, $(of corruption_rate % pbft 4 1) of the decisions are wrong. Unlike Raft, PBFT also stays consistent under attacks on the protocol (question 04), but it misses the target. Under the worst attack found, $(at "one attacker" attack), PBFT achieves $(at "one attacker" worst within %).
 
 *Theory:* with three validators, the default quorum needs all three predictions. Three suffice for Raft $(ends "$two") ($(at "$two" of within % raft 3 0)).
 END

@@ -47,13 +47,13 @@ None of the three tried: \`proportional\` pays by a contribution score, \`hybrid
 | copy |$(all "$copy_14")
 | best deviation found | $(most proportional) | $(most hybrid) | $(most "{") |
 
-The best deviation is $(at "three validators" attack proportional) under \`proportional\`, $(at "three validators" attack hybrid) under \`hybrid\`, and $(at "three validators" attack "{") under exclusion. These profits are lower bounds, since the search can miss a better deviation.
+With PBFT, the best deviation is $(at "three validators" attack proportional) under \`proportional\`, $(at "three validators" attack hybrid) under \`hybrid\`, and $(at "three validators" attack "{") under exclusion. These profits are lower bounds, since the search can miss a better deviation.
 
 Excluding outliers punishes large shifts most, but by chance also punishes $(mean 14-rewards honest_punished "" rewards "$exclude" "attacks=$honest_14") of seven honest validators. It is unreliable $(ends "$far"), where large shifts earn $(at "$far" excluded "$lie_14"). Copies and small shifts stop paying $(ends "$sealed") (commit-reveal): under exclusion, a copy then earns $(at "$sealed" excluded "$copy_14"), and a small shift $(at "$sealed" excluded "$small_14") (question 25).
 
 *Theory:* the rules also pay for presence ([rewards](workloads/rewards.md)).
 
-*Limits:* attackers gain nothing from wrong decisions here.
+*Limits:* attackers gain nothing from wrong decisions here. Copying takes no time, and a copier that is two message delays late earns less than honest work.
 END
 }
 
@@ -77,7 +77,7 @@ A validator can dispute a decided weight, and all then measure the parcel again.
 
 If three of ten validators overstate weights and no scorer rejects their predictions, they dispute most parcels ($(of disputes_opened "" on 3) of 100), because the decision differs from their predictions. This takes $(of gas million on 3) gas. In return, customers pay $(of overcharged % on 3) too much instead of $(of overcharged % off 3).
 
-One attacker causes $(at "with one attacker" of disputes_opened "" on 1) disputes. Three do little harm $(ends "$scorer"): there are then $(at "$scorer" of disputes_opened "" on 3) disputes, and the gas is $(at "$scorer" of gas million on 3). But the worst attack found against this scorer, $(at "three attackers" attack), causes $(at "three attackers" worst disputes_opened "") disputes in only 25 parcels.
+One attacker causes $(at "with one attacker" of disputes_opened "" on 1) disputes. Three do little harm $(ends "$scorer"): there are then $(at "$scorer" of disputes_opened "" on 3) disputes, and the gas is $(at "$scorer" of gas million on 3). But the worst attack found against this scorer under PBFT, $(at "three attackers" attack), causes $(at "three attackers" worst disputes_opened "") disputes in only 25 parcels.
 
 *Limits:* the aggregator is the median. With the mean, the second measurement repeats the error.
 END
@@ -123,15 +123,15 @@ answer_18() {
 		mean 18-verification wrong_accepted % workload.verify "$1, $2"
 	}
 	plausible="if wrong results look good" two="with two possible answers" rich="with ten times the stake"
-	skipped="if two of the four validators skip their checks"
+	busy="with 20 jobs a second" skipped="if two of the four validators skip their checks"
 	cat <<END
 Spot checks, in which a validator recomputes some results, are the cheapest method tried that makes laziness unprofitable, if the checkers are honest. Of 30 workers, 30 % guess, and lose stake if caught. An honest worker's profit is 5 milliether a job (dashed line). A lazy worker's is $(job job_profit_lazy spot-check 0.1) if a tenth of the results is checked, and $(job job_profit_lazy spot-check 0.5) if half is. A right result then costs $(job right_result_cost spot-check 0.5), against $(job right_result_cost copies 1) if two workers do each job.
 
 Checking a tenth is enough $(ends "$rich"). Laziness then earns $(at "$rich" job job_profit_lazy spot-check 0.1), and a right result costs $(at "$rich" job right_result_cost spot-check 0.1). But $(at "$rich" wrong spot-check 0.1) of the results are accepted although wrong, instead of $(wrong spot-check 0.5).
 
-If validators rate results without recomputing them, a right result costs $(job right_result_cost rating 1) and $(wrong rating 1) are wrongly accepted, but laziness keeps paying: nearly all guesses pass, and cost no reputation. Few results are wrong only because most workers are idle, and requesters prefer the best.
+If validators rate results without recomputing them, a right result costs $(job right_result_cost rating 1) and $(wrong rating 1) are wrongly accepted, but laziness keeps paying: nearly all guesses pass, and cost no reputation. Few results are wrong only because most workers are idle: $(ends "$busy"), $(at "$busy" wrong rating 1) are.
 
-With half of the results checked, laziness earns $(at "$skipped" job job_profit_lazy spot-check 0.5) $(ends "$skipped"). The worst attack found for one validator, $(at "one validator" attack), lets it earn $(at "one validator" worst job_profit_lazy milliether).
+With half of the results checked, laziness earns $(at "$skipped" job job_profit_lazy spot-check 0.5) $(ends "$skipped"). The worst attack found for one validator under PBFT, $(at "one validator" attack), lets it earn $(at "one validator" worst job_profit_lazy milliether).
 
 *Theory:* work pays if the share of checks exceeds effort / (pay + lost stake). This is 1/3, or 1/12 with the larger stake.
 
@@ -151,7 +151,7 @@ answer_20() {
 		milli 20-selfish profit_of_attackers rewards "$1" "attacks=${2:-alie}"
 	}
 	cat <<END
-None of those in question 14, nor \`tiered\`, which favours the best scores. One of seven validators computes its gradients from those of the others (\`alie\`), and saves training that costs 6 milliether. Under \`proportional\`, its profit is $(profit proportional) milliether, against $(profit proportional honest) for honest work. If outliers are excluded, it is $(profit "$exclude"). The best deviation found under \`proportional\` is $(at "one validator" attack proportional), which earns $(at "one validator" worst profit_of_attackers milliether proportional).
+None of those in question 14, nor \`tiered\`, which favours the best scores. One of seven validators computes its gradients from those of the others (\`alie\`), and saves training that costs 6 milliether. Under \`proportional\`, its profit is $(profit proportional) milliether, against $(profit proportional honest) for honest work. If outliers are excluded, it is $(profit "$exclude"). The best deviation found under PBFT and \`proportional\` is $(at "one validator" attack proportional), which earns $(at "one validator" worst profit_of_attackers milliether proportional).
 
 Other aggregators alone do not prevent this. The profit is $(at "with the geometric median" profit proportional) with the geometric median, and $(at "with the median after \`nnm\`" profit proportional) with the median after \`nnm\`. If outliers are also excluded, the gain is gone $(ends "with the geometric median"): $(at "with the geometric median" profit "$exclude") against $(at "with the geometric median" profit "$exclude" honest). Little gain remains $(ends "with the geometric median and free training"): $(at "with the geometric median and free training" profit proportional) against $(at "with the geometric median and free training" profit proportional honest) for honest work.
 
@@ -183,7 +183,7 @@ A single copier earns less than honest validators once the truth has moved by tw
 
 With \`seal: 0 s\`, copying earns $(profit 0 2) at σ = 2, but only $(profit 0 8) at σ = 8. With a seal of 1 s, it pays at σ = 0.5 and loses at σ = 4. With 4 s, it already loses at σ = 2.
 
-Copiers protect each other from the scorer \`mad\`. At σ = 8 and \`seal: 0 s\`, each earns $(at "with two copiers" profit 0 8) with two copiers, and $(at "$three" profit 0 8) $(ends "$three"). The best deviation found there for two validators, $(at "two validators" attack 0), is no copy: it keeps others from being paid, and earns $(at "two validators" worst profit_of_attackers milliether 0). Seals do not deter copying $(ends "$none"): it earns $(at "$none" profit 4 8) even with a seal of 4 s.
+Copiers protect each other from the scorer \`mad\`. At σ = 8 and \`seal: 0 s\`, each earns $(at "with two copiers" profit 0 8) with two copiers, and $(at "$three" profit 0 8) $(ends "$three"). The best deviation found there for two validators under PBFT, $(at "two validators" attack 0), is no copy: it keeps others from being paid, and earns $(at "two validators" worst profit_of_attackers milliether 0). Seals do not deter copying $(ends "$none"): it earns $(at "$none" profit 4 8) even with a seal of 4 s.
 
 *Theory:* a copy of age t has an error of σ √t. Each decision waits for the seal.
 
