@@ -313,7 +313,7 @@ static bool read_states(struct taking *taking, struct taken *taken)
 		const char *text = table->texts[taken->column][i];
 		taken->numbers[i] = cell_is_one_of(text, WORDS_UP);
 		if (taken->numbers[i] == 0 && !cell_is_one_of(text, WORDS_DOWN)) {
-			return taking_refuse(taking, "must have up (1) or down (0) under `%s`, got `%s` in %s",
+			return taking_refuse(taking, "must have 1 (up, yes) or 0 (down, no) under `%s`, got `%s` in %s",
 				excerpt(table->column_names[taken->column]).text, excerpt(text).text, row_place(table, i).text);
 		}
 	}

@@ -513,7 +513,7 @@ static void fill_legend(
 			break;
 		}
 		if (note[0] == '\0' && has_no_curve(curves, c)) {
-			curves_caption_add(curves, " There is no value for %s.", colours->names[c]);
+			curves_caption_add(curves, " The group \"%s\" has no values.", colours->names[c]);
 			continue;
 		}
 		const bool has_number = note[0] != '\0' && strcmp(note, troubles_sign(&curve->troubles)) != 0;

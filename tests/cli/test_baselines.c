@@ -1,4 +1,4 @@
-/* Scorers and aggregators at their defaults, and the tables and figures of scorers. */
+/* Scorers, aggregators and PBFT at their defaults, and the tables and figures of scorers. */
 #include "rule_outputs.h"
 
 #define PARCELS \
@@ -12,6 +12,15 @@ TEST(the_classifier_suits_many_validators_and_a_long_memory)
 	expect(KPI_OF("corruption_rate", "--set validators=80 --set replications=20") MEAN_IS("mean < .02"), 0, NULL);
 	expect(
 		KPI_OF("corruption_rate", "--set scorer.half_life=200 --set stop.items=3000") MEAN_IS("mean < .03"), 0, NULL);
+}
+
+TEST(pbft_survives_the_backlog_of_a_partition)
+{
+	write_file("t.yaml",
+		"validators: 7\nprotocol: pbft\nnode: {receive: 2 ms}\nworkload: {kind: requests, arrivals: 180 /s}\n"
+		"faults: [{kind: partition, groups: [[0, 1, 2]], from: 1 s, lasts: 6 s}]\nstop: {arrivals: 30 s, time: 35 s}\n");
+	prints(KPI_OF("unanswered", ""), "0");
+	expect(KPI_OF("unanswered", "--set defaults=1.3") MEAN_IS("mean > 1000"), 0, NULL);
 }
 
 TEST(a_rule_alone_keeps_its_released_default)
@@ -36,6 +45,18 @@ TEST(a_table_that_teaches_nothing_is_refused)
 	expect("echo run,item,node,sent,x | cat - rows >t.csv; $SYNOD check t.yaml", 1, "attacked");
 }
 
+TEST(eval_finds_the_columns_of_the_training_by_their_names)
+{
+	write_file(
+		"a.csv", "run,item,node,sent,attacked\n0,0,0,1,0\n0,0,1,2,0\n0,0,2,9,1\n0,1,0,3,0\n0,1,1,2,0\n0,1,2,7,1\n");
+	write_file("b.csv",
+		"attacked,node,sent,item,run\nFalse,x,1,0,0\nFalse,y,2,0,0\nTrue,z,9,0,0\nFalse,x,3,1,0\nFalse,y,2,1,0\nTrue,z,7,1,0\n");
+	expect(
+		"seq 5 >n.csv; $SYNOD eval learned n.csv --set data=a.csv >a && $SYNOD eval learned n.csv --set data=b.csv | cmp - a",
+		0, NULL);
+	expect("cut -d, -f1 a.csv >b.csv; $SYNOD eval learned n.csv --set data=b.csv", 2, "`item`");
+}
+
 TEST(each_replication_trains_with_its_own_seed)
 {
 	write_file("t.csv", "a,b,c,d,truth\n1,2,4,7,3\n");
@@ -57,7 +78,7 @@ TEST(the_scores_of_a_script_are_drawn)
 		"$SYNOD run t.yaml -q --force -o t.h5 >&2; $SYNOD show t.h5 --csv --table series | tail -1", 0, ",0.75,0.25\n");
 	expect(
 		"$SYNOD plot t.h5 --kind reputation --mark y=0.3 --note none -o f.svg && grep -q 'mean score' f.gp && grep -q 0.25 f.dat",
-		0, "There is no value for no scorer.");
+		0, "no scorer\" has no values.");
 	expect("$SYNOD plot t.h5 --kind reputation -w scorer=reputation -o g.svg && cat g.gp", 0, "reputation over time");
 }
 

@@ -205,7 +205,8 @@ static const struct {
 	/* Names, states and dates. */
 	{TICKS, NULL, "site,time,State\nb.org,1,up\na.org,2,down\nb.org,3,UP\n", "website,time,status 0,1,1 1,2,0 0,3,1",
 		"the names under `site` are numbered from 0 in order of appearance"},
-	{TICKS, NULL, "site,time,status\n0,1,up\n0,2,ok\n", NULL, "up (1) or down (0) under `status`, got `ok` in line 3"},
+	{TICKS, NULL, "site,time,status\n0,1,up\n0,2,ok\n", NULL,
+		"1 (up, yes) or 0 (down, no) under `status`, got `ok` in line 3"},
 	{LINKS, NULL, "source,target\nhub,b\na,hub\n", "source,target 0,1 2,0", "the names under `source` are numbered"},
 	{LINKS, NULL, "source,target\nv2,v0\nv0,v1\n", "source,target 2,0 0,1", NULL},
 	{LABELS, NULL, "x,class\n1,cat\n2,dog\n3,cat\n", "x,label 1,0 2,1 3,0", "the names under `class` are numbered"},

@@ -5,7 +5,7 @@
 #include "logistic.h"
 #include "scorers.h"
 
-#define LEARNED_COLUMNS "run|item|node (validator)|sent (number, unknown)|attacked|[late]"
+#define LEARNED_COLUMNS "run|item|node (sender)|sent (number, unknown)|attacked (up)|[late (up)]"
 
 /* A sender's state: the exponentially weighted sums of z limited to 3, of |z| limited to 3 and to 1, and of 1. */
 enum { SUM_BIAS, SUM_FAR, SUM_NEAR, SUM_COUNT, SUMS };

@@ -273,9 +273,7 @@ static void *read_settings(lua_State *lua, const struct plugin *plugin, uint32_t
 	for (const struct param *param = plugin->params; param != NULL && param->name != NULL; param++) {
 		const int type = lua_getfield(lua, ARGUMENT_PARAMETERS, param->name);
 		const char *text = type == LUA_TSTRING ? lua_tostring(lua, -1) : NULL;
-		if (type == LUA_TNIL) {
-			text = param->fallback_alone != NULL ? param->fallback_alone : param->fallback;
-		}
+		text = type == LUA_TNIL ? param->fallback : text;
 		if (type == LUA_TNUMBER ? !set_number(param, lua_tonumber(lua, -1), settings + param->offset)
 								: text == NULL || !set_text(param, text, settings + param->offset)) {
 			luaL_error(lua, "`%s` has no valid value for its parameter `%s`: see `synod list %s`", plugin->name,
