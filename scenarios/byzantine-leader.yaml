@@ -6,7 +6,7 @@
 #     synod run byzantine-leader --kpi mae --across protocol -o leader.h5
 #     synod plot leader.h5 -o leader.png
 title: A leader chooses the predictions
-caption: Three of ten validators inflate their predictions, and are the first leaders. Each case names their behaviour and the defence.
+caption: Three of ten validators inflate their predictions, and are the first leaders. Each case names their behaviour and the defence. The quorum is seven, except with quorum n or the minimum.
 validators: 10
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}, repetitions: always}
 workload: {kind: dimweight}

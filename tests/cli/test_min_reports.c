@@ -36,7 +36,15 @@ TEST(the_minimum_follows_the_members)
 		SEVEN "membership: {kind: best, size: 4, members: [0, 1, 2, 3]}\nsweep: {workload.min_reports: [2f+1, n]}\n");
 	prints(KPI_OF("decided", ""), "6 6");
 	prints(KPI_OF("decided", CRASH("[3]")), "6 0");
-	expect("$SYNOD check t.yaml --set workload.min_reports=5", 1, "a minimum above the number of members");
+	expect("$SYNOD check t.yaml --set workload.min_reports=5", 1, "above `membership.minimum`");
+}
+
+TEST(a_jump_in_a_thin_row_is_published_with_the_next_one)
+{
+	write_file("t.csv", "t,a,b,c,d\n1,5.5,5,5,5\n2,9,,,9\n3,9,9,9,9\n4,9,9,9,9\n");
+	write_file("t.yaml",
+		"protocol: raft\nworkload: {kind: readings, data: t.csv, time: [t], min_reports: 3, publish: {deviation: 20 %}}\n");
+	prints(KPI_OF("decided", ""), "2");
 }
 
 /* The minimum drops the rows with the large error. */
@@ -58,7 +66,7 @@ TEST(the_search_finds_a_censor_and_the_note_names_the_remedy)
 	expect(
 		"$SYNOD explore t.yaml --worst outside_honest --liars 2 --runs 60 --without adaptive -q -o worst && grep -q censor worst/worst.yaml && "
 		"$SYNOD run worst/worst.yaml",
-		0, "or `workload.min_reports`");
+		0, "set `workload.min_reports: 2f+1`");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
