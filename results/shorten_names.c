@@ -54,7 +54,7 @@ static void number(char *out, size_t size, const char *name, size_t value)
 	name = strncmp(kind, "kind: ", strlen("kind: ")) == 0 ? kind + strlen("kind: ") : name;
 	size_t n = (size_t)(character(name, HEAD) - name);
 	n = strcspn(name, ", }") < n ? strcspn(name, ", }") : n;
-	snprintf(out, size, "(%zu) %.*s…", value, (int)n, name);
+	snprintf(out, size, "(%zu)%s%.*s…", value, n > 0 ? " " : "", (int)n, name);
 }
 
 struct short_names names_shorten(const char *const *names, size_t n, struct name_room room)
@@ -68,7 +68,7 @@ struct short_names names_shorten(const char *const *names, size_t n, struct name
 			snprintf(shortened.texts[i], size, "%s", names[i]);
 		} else {
 			shortened.forms[i] = NAME_NUMBERED;
-			number(shortened.texts[i], size, names[i], room.n_before + i + 1);
+			number(shortened.texts[i], size, room.is_bare ? "" : names[i], room.n_before + i + 1);
 		}
 	}
 	return shortened;
@@ -107,7 +107,7 @@ void name_describe(const char *const *names, size_t n, size_t i, char *out, size
 void name_explain(const struct short_names *shortened, const char *const *names, size_t i, char *out, size_t size)
 {
 	if (shortened->forms[i] == NAME_NUMBERED) {
-		text_append(out, size, " %.*s is ", (int)strcspn(shortened->texts[i], " "), shortened->texts[i]);
+		text_append(out, size, " %.*s) is ", (int)strcspn(shortened->texts[i], ")"), shortened->texts[i]);
 		name_describe(names, shortened->n, i, out, size);
 		text_append(out, size, ".");
 	}

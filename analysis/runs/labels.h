@@ -59,9 +59,9 @@ void level_label(char out[LABEL_MAX], const char *key, const char *unit, const c
 void level_words(char *out, size_t size, const char *key, char *const *levels, size_t n_levels, size_t level);
 
 /* The same for all levels, as whole texts without `forms`. Lists of different lengths are their lengths, "4" for
- * `[0, 1, 2, 3]`. Without `keys`, maps omit the names of their keys: "partition 0, 7". O(n_levels^2 * length) for maps. */
+ * `[0, 1, 2, 3]`. O(n_levels^2 * length) for maps. */
 struct short_names levels_in_words(const char *key, char *const *levels, size_t n_levels);
-/* Shortens these words together. If one is too long, all omit the names of their keys, unless two would look alike. */
+/* The same, with numbers in place of the texts that are too long. */
 struct short_names levels_shorten(const char *key, char *const *levels, size_t n_levels, struct name_room room);
 
 /* Are all levels lists of plain values with different lengths? */

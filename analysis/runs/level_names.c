@@ -73,7 +73,8 @@ static const struct short_names *names_of_width(const struct factor *factor, siz
 		assert(i < NAME_WIDTHS);
 	}
 	if (all->by_width[i].width == 0) {
-		const struct name_room room = {width, width <= LEVEL_NAMED ? LABEL_ROOM : 4 * width, all->n_before};
+		const struct name_room room = {
+			width, width <= LEVEL_NAMED ? LABEL_ROOM : 4 * width, all->n_before, width == NARROW};
 		all->by_width[i].width = width;
 		all->by_width[i].names = levels_shorten(factor_words_key(factor), factor->shown, factor->n_levels, room);
 	}

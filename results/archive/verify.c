@@ -180,12 +180,14 @@ static int verify_figure(const struct unpacked *archive, const char *script, siz
 	const size_t n_names = strlen(NAMES_OPTION);
 	const char *more[FIGURE_OPTIONS_MAX + 2];
 	size_t n = 0;
+	bool has_height = false; /* another version may need more room for the same names */
 	if (!drawn_figure_read(archive->program, script, &figure)) {
 		archive->program->complain("%s was not made by `synod plot`", excerpt(strrchr(script, '/') + 1).text);
 		return ARCHIVE_DIFFERS;
 	}
 	for (; n < figure.n_options; n++) {
 		more[n] = figure.options[n];
+		has_height |= strncmp(more[n], "--height", strlen("--height")) == 0;
 		if (strncmp(more[n], NAMES_OPTION, n_names) == 0) { /* the file is in the archive, under another name */
 			strcpy(names, NAMES_OPTION);
 			scenario_packed_name(more[n] + n_names, names + n_names, sizeof(names) - n_names);
@@ -201,6 +203,9 @@ static int verify_figure(const struct unpacked *archive, const char *script, siz
 	more[n++] = "--output";
 	more[n++] = output;
 	int status = run_there(archive, "plot", more, n);
+	if (status == ARCHIVE_REFUSED && has_height && strcmp(archive->version, archive->program->version) != 0) {
+		return judge_figure(archive, figure.name, &(struct figure_comparison){.has_other_rows = true}, n_unverified);
+	}
 	if (status != ARCHIVE_DONE) {
 		archive->program->complain("the figure %s could not be drawn again", excerpt(figure.name).text);
 		return status < 0 ? ARCHIVE_FAILED : status;

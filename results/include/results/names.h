@@ -8,6 +8,7 @@
 struct name_room {
 	size_t n_characters, n_bytes; /* at least 16 and 64 */
 	size_t n_before;              /* numbers that other lists of names have taken */
+	bool is_bare;                 /* a number stands without the beginning of its name */
 };
 
 enum name_form { NAME_WHOLE, NAME_NUMBERED };
