@@ -22,7 +22,8 @@ static struct ends find_ends(const struct summary *summary, size_t kpi)
 	summary_measure(summary, kpi);
 	for (size_t p = 0; p < summary->n_points; p++) {
 		const struct pivot_cell *cell = summary_cell(summary, p);
-		if (!summary_omits(summary, p) && cell->counts.n_runs > 0) {
+		const bool is_excluded = summary->is_selected && summary_omits(summary, p); /* by --where, and not by claims */
+		if (!is_excluded && cell->counts.n_runs > 0) {
 			ends.low = fmin(ends.low, cell->shown.mean);
 			ends.high = fmax(ends.high, cell->shown.mean);
 			ends.points[0] = cell->shown.mean == ends.low ? p : ends.points[0];
@@ -36,15 +37,23 @@ static struct ends find_ends(const struct summary *summary, size_t kpi)
 /* Do the extreme means differ clearly and beyond chance, or do only some points have a value? */
 static bool differs(const struct summary *summary, size_t kpi)
 {
-	const struct pivot *pivot = &summary->cells->pivot;
 	const struct ends ends = find_ends(summary, kpi);
 	const double size = fmax(fabs(ends.low), fabs(ends.high));
-	if (!(size > 0) || ((pivot->meaning.traits & KPI_RATE) != 0 && pivot_short_words(pivot) != NULL)) {
+	if (!(size > 0)) {
 		return false;
 	}
 	const struct interval change = cell_difference(
 		summary_cell(summary, ends.points[0]), summary_cell(summary, ends.points[1]));
 	return ends.has_gaps || (ends.high - ends.low >= CHANGE_MIN * size && !(change.low <= 0));
+}
+
+/* The rates of short runs differ by their start and end alone, unless some run is overloaded. */
+static bool is_distorted(const struct summary *summary, size_t kpi)
+{
+	const struct pivot *pivot = &summary->cells->pivot;
+	summary_measure(summary, kpi);
+	return (pivot->meaning.traits & KPI_RATE) != 0 && !(frame_highest(summary->cells->frame, "overloaded") > 0) &&
+		pivot_is_too_short_for(pivot, "throughput_per_s");
 }
 
 static bool repeats_another(const struct summary *summary, const struct kpi *kpi)
@@ -60,14 +69,17 @@ struct summary_columns summary_find_others(
 	const struct summary *summary, const struct summary_columns *usual, const struct summary_columns *shown)
 {
 	struct summary_columns others = {0};
-	for (size_t i = 0; i < summary->kpis->n && summary_n_shown(summary) > 1; i++) {
+	const size_t n_points = summary->is_selected ? summary_n_shown(summary) : summary->n_points;
+	for (size_t i = 0; i < summary->kpis->n && n_points > 1; i++) {
 		const struct kpi *kpi = summary->kpis->kpis[i];
 		if (summary_columns_have(shown, i) || !kpi_is_stored(kpi) || !summary_suits(summary, kpi)) {
 			continue;
 		}
 		const bool is_specific = kpi->shown_with != NULL || kpi->shown.not_zero;
-		const bool lacks_room = summary_columns_have(usual, i) && (is_specific || kpi->importance > KPI_COST);
-		if (lacks_room ? !isnan(find_ends(summary, i).low) : !repeats_another(summary, kpi) && differs(summary, i)) {
+		const bool lacks_room = summary_columns_have(usual, i) && kpi->repeats == NULL &&
+			(is_specific || kpi->importance > KPI_COST);
+		const bool is_changed = !repeats_another(summary, kpi) && differs(summary, i) && !is_distorted(summary, i);
+		if (is_changed || (lacks_room && !isnan(find_ends(summary, i).low))) {
 			others.kpis[others.n++] = i;
 		}
 	}

@@ -27,6 +27,13 @@ TEST(a_kpi_that_repeats_another_appears_only_in_its_place)
 	expect("COLUMNS=40 $SYNOD run t.yaml", 0, "bytes");
 }
 
+TEST(a_burst_does_not_seem_to_raise_the_throughput)
+{
+	write_file("t.yaml",
+		"{validators: 4, protocol: raft, workload: requests, stop: {items: 1000}, replications: 5, sweep: {workload.arrivals: [{kind: poisson, rate: 100 /s},{kind: burst, size: 100}]}}\n");
+	expect("$SYNOD run t.yaml", 0, "The table omits the throughput");
+}
+
 TEST(until_shows_its_kpi_and_takes_thirty_runs)
 {
 	write_file("t.yaml", PARCELS "replications: {until: {kpi: rmse, halfwidth: 1}}\n");
@@ -58,7 +65,7 @@ TEST(a_low_figure_prints_its_caption_and_then_numbers_its_names)
 {
 	write_file("t.yaml",
 		PARCELS
-		"replications: 3\nzip: {aggregator: [mean, median, krum], case: ['null', consensus with ML scoring and the median, consensus with ML scoring and plain Krum]}\n");
+		"replications: 3\nzip: {case: ['null', consensus with ML scoring and the median, consensus with ML scoring and plain Krum], aggregator: [mean, median, krum]}\n");
 	expect("$SYNOD run t.yaml --force -o t.h5 && $SYNOD run t.h5", 0, "\nnull ");
 	expect("$SYNOD plot t.h5 --kind box --kpi mae --height 9cm -o f.svg && ! grep '(2)' f.svg", 0, NULL);
 	expect("$SYNOD plot t.h5 --kind box --kpi mae --height 3.9cm -o f.svg", 0,

@@ -134,12 +134,12 @@ KPI_VALUE(accuracy_of_mean, SPREAD.accuracy_of_mean);
 KPI_VALUE(model_distance, SPREAD.distance);
 
 const struct kpi model_spread_kpis[] = {
-	{KPI(SHARE, "accuracy_mean", "mean accuracy", accuracy_mean), .traits = KPI_OF_MODEL, .more_is_better = true,
-		.since = 5,
+	{KPI(SHARE, "accuracy_mean", "mean accuracy", accuracy_mean), .repeats = "accuracy", .traits = KPI_OF_MODEL,
+		.more_is_better = true, .since = 5,
 		.help =
 			"`fltrain` with one session: mean of the final test accuracies of the live nodes that are in no attack"},
-	{KPI(SHARE, "accuracy_worst_node", "accuracy of the worst node", accuracy_worst_node), .traits = KPI_OF_MODEL,
-		.more_is_better = true, .since = 5, .shown = {.heading = "worst node", .decimals = 3},
+	{KPI(SHARE, "accuracy_worst_node", "accuracy of the worst node", accuracy_worst_node), .repeats = "accuracy",
+		.traits = KPI_OF_MODEL, .more_is_better = true, .since = 5, .shown = {.heading = "worst node", .decimals = 3},
 		.shown_with = "rounds_unmixed", .help = "the lowest of the accuracies of `accuracy_mean`"},
 	{KPI(SHARE, "accuracy_of_mean", "accuracy of the averaged model", accuracy_of_mean), .repeats = KPI_REDUNDANT,
 		.traits = KPI_OF_MODEL, .more_is_better = true, .since = 5,
