@@ -28,6 +28,7 @@ struct attack_space {
 	size_t n;
 	uint32_t n_validators, n_clients, n_liars;
 	bool has_leader;
+	bool has_order;         /* some validator chooses the order of the reports */
 	const double *stakes;   /* by validator; NULL: they are equal */
 	double lowest, highest; /* limits of false predictions, as multiples of the honest ones; 0: none */
 	double within;          /* limit of their distance from the honest ones; 0: none */

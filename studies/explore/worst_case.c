@@ -442,6 +442,7 @@ static void open_space(struct search *search)
 		.n_clients = point->shape.n_clients,
 		.n_liars = request->n_liars,
 		.has_leader = protocol->leader_based,
+		.has_order = protocol->ordered,
 		.stakes = unequal_stakes(point),
 		.lowest = request->lowest,
 		.highest = request->highest,
@@ -690,7 +691,7 @@ static void run_rounds(struct search *search, struct kinds *kinds)
 	for (unsigned round = 1;; round++) {
 		const size_t n_usual = field.n;
 		enter_audiences(search, &field, kinds, round);
-		if (round % 3 == 1) { /* a pair that loses one noisy round is gone */
+		if (round % 3 == 1 && search->space.has_order) { /* a pair that loses one noisy round is gone */
 			enter_choosing_leaders(&search->space, &field, kinds);
 		}
 		search->result->n_tried += field.n - n_usual;
