@@ -372,7 +372,7 @@ TEST(extends_a_finished_sweep)
 	expect("$SYNOD run some.yaml -q -o e.h5 " MORE, 0, "6 of 36 runs are reused");
 	expect("$SYNOD run some.yaml -q -o g.h5 " MORE " && cmp e.h5 g.h5", 0, NULL);
 	/* One that was cut off is gone on with, beside the finished one. */
-	expect("(ulimit -f 300; $SYNOD run some.yaml -q -o f.h5 " MORE ")", 3, "`ulimit -f`");
+	expect("(ulimit -f 1200; $SYNOD run some.yaml -q -o f.h5 " MORE ")", 3, "`ulimit -f`");
 	expect("$SYNOD run some.yaml -q -o f.h5 " MORE " && cmp f.h5 g.h5", 0, "synod: continuing f.h5");
 	/* What holds not all of it is another. */
 	expect("$SYNOD run some.yaml -q -o e.h5", 2, "it is a result of a scenario with another");

@@ -96,6 +96,18 @@ TEST(a_further_protocol_extends_a_sweep_unless_it_adds_kpis_at_all_points)
 	expect(RUN WITH("authority") " -o old.h5", 2, "this sweep measures further KPIs at all its points");
 }
 
+TEST(a_pickle_without_its_source_counts_by_its_content)
+{
+	write_file("own.yaml",
+		"validators: 3\nprotocol: central\nworkload: dimweight\nstop: {items: 2}\n"
+		"aggregator: {kind: external, command: sh own-inputs/rule-202701020830.pickle}\n");
+#define RULE(result) \
+	"mkdir -p own-inputs; echo 'while read -r x; do echo {\\\"result\\\":" result \
+	"}; done' >own-inputs/rule-202701020830.pickle; "
+	expect(RULE("1") RUN "own.yaml --allow-external -o own-1.h5", 0, NULL);
+	expect(RULE("2") RUN "own.yaml --allow-external -o own-2.h5 --reuse own-1.h5", 0, "no run of own-1.h5 is reused");
+}
+
 TEST(the_rules_of_a_release_belong_to_a_run)
 {
 	write_file("rules.yaml", REQUESTS "protocol: pbft\ndefaults: 1.0\n");
