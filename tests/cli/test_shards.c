@@ -100,7 +100,7 @@ TEST(as_many_as_needed)
 	write_file("until.yaml",
 		"validators: 4\nprotocol: pbft\nstop: {items: 20}\nworkload: requests\n"
 		"network: {latency: {kind: lognormal, median: 10 ms, sigma: 0.8}}\n"
-		"replications: {until: {kpi: latency_mean_s, halfwidth: 4 %}, max: 60}\n"
+		"replications: {until: {kpi: latency_mean_s, halfwidth: 4 %}, min: 10, max: 60}\n"
 		"sweep: {network.latency.sigma: [0.1, 0.8, 1.5]}\n");
 	expect("$SYNOD run until.yaml -q -j 1 -o u1.h5", 0, "1 point reached the maximum of 60 replications before");
 	expect("$SYNOD show u1.h5 --csv | tail -n +2 | cut -d, -f2 | uniq -c | awk '{print ($1 > 10)}' | tr '\\n' ' '", 0,

@@ -10,7 +10,7 @@
 #include <gsl/gsl_randist.h>
 
 static const char text[] = "validators: 4\nprotocol: pbft\nworkload: requests\n"
-						   "replications: {until: {kpi: latency_mean_s, halfwidth: 2 %}, max: 5000}\n"
+						   "replications: {until: {kpi: latency_mean_s, halfwidth: 2 %}, min: 10, max: 5000}\n"
 						   "sweep: {network.loss: [0, 0.1]}\n";
 
 struct sweep {
@@ -81,7 +81,7 @@ static uint64_t end_of(const struct stopping_rule *until, uint64_t point)
 TEST(shares)
 {
 	static const char shares[] = "validators: 4\nprotocol: pbft\nworkload: requests\n"
-								 "replications: {until: {kpi: divergence, absolute: 0.1}, max: 5000}\n";
+								 "replications: {until: {kpi: divergence, absolute: 0.1}, min: 10, max: 5000}\n";
 	struct sweep latencies = sweep;
 	struct diagnostics *diagnostics = diagnostics_create();
 	sweep.file = scenario_parse(shares, strlen(shares), "test", ".", NULL, 0, diagnostics);
