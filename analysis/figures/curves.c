@@ -490,7 +490,6 @@ static void say_coinciding(struct curves *curves, const struct curves_drawing *d
 	curves_caption_add(curves, "%s", some ? "." : "");
 }
 
-/* The notes of a single panel follow the names, for which `texts` has room. */
 /* Does a table have no value for this colour in any panel? */
 static bool has_no_curve(const struct curves *curves, size_t colour)
 {
@@ -501,6 +500,7 @@ static bool has_no_curve(const struct curves *curves, size_t colour)
 	return curves->samples != NULL && n_points == 0;
 }
 
+/* The notes of a single panel follow the names, for which `texts` has room. */
 static void fill_legend(
 	struct curves *curves, const struct curves_drawing *drawing, char texts[][5 * LABEL_MAX], struct page *page)
 {
