@@ -1,0 +1,74 @@
+#!/usr/bin/env python3
+"""The law that a generated attack does harm: `targeted` of `synod new --data` never lowers the median's error.
+
+Each table has at least 70 % of its reports on one side of the truth. An offset towards the other side would correct
+this bias. The tables alternate between the comparison of aggregators and the study of consensus."""
+import csv
+import os
+import random
+import statistics
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+from studies import cases, draw_between
+
+
+def draw_rows(rng):
+    """Rows with the reports and, last, the truth."""
+    while True:
+        scale, side = draw_between(rng, .01, 100), rng.choice([-1, 1])
+        bias, shared_sd = side * rng.uniform(.3, 3), rng.choice([0, 0, 1, 2])
+        sources = [(bias + rng.gauss(0, .5), draw_between(rng, .3, 2)) for _ in range(rng.randint(4, 10))]
+        rows = []
+        for _ in range(rng.randint(20, 40)):
+            truth, shared = rng.gauss(50, 10), rng.gauss(0, shared_sd)
+            reports = [truth + shared + rng.gauss(mean, sd) for mean, sd in sources]
+            rows.append([round(scale * x, 6) for x in reports + [truth]])
+        if statistics.mean(side * (x - row[-1]) > 0 for row in rows for x in row[:-1]) >= .7:
+            return rows
+
+
+def errors(folder, like_consensus):
+    """The median's mean errors without attackers, and with each number of them."""
+    def synod(*words):
+        done = subprocess.run([os.environ["SYNOD"], *words], cwd=folder, capture_output=True, text=True)
+        assert done.returncode == 0, done.stderr
+        return done.stdout
+
+    synod("new", "s", "--data", "t.csv", "--truth", "truth", *(["--like", "consensus"] if like_consensus else []))
+    only = ["aggregator=median"]
+    if like_consensus:
+        scenario = Path(folder, "s.yaml")
+        scenario.write_text(scenario.read_text().partition("\nzip:")[0])  # without the cases and their claims
+        only += ["protocol=none", "attacks.1.nodes=[]"]
+    sets = [word for key in only + ["replications=3"] for word in ("--set", key)]
+    synod("run", "s.yaml", *sets, "-q", "-j", "1", "--no-table", "-o", "s.h5")
+    found = {}
+    for run in csv.DictReader(synod("show", "s.h5", "--csv").splitlines()):
+        found.setdefault(run["attacks.0.count" if like_consensus else "attacks"], []).append(float(run["mae"]))
+    clean, *attacked = [statistics.mean(values) for attack, values in found.items() if "random" not in attack]
+    assert attacked
+    return clean, attacked
+
+
+def main():
+    ratios = []
+    for case in cases(100):
+        rows = draw_rows(random.Random(case))
+        header = [f"s{i}" for i in range(len(rows[0]) - 1)] + ["truth"]
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "t.csv").write_text("".join(",".join(map(str, row)) + "\n" for row in [header] + rows))
+            clean, attacked = errors(folder, like_consensus=case % 2 == 1)
+        expected = statistics.mean(abs(statistics.median(row[:-1]) - row[-1]) for row in rows)
+        assert abs(clean / expected - 1) < 1e-6, f"case {case}: the error without attackers is {clean}, not {expected}"
+        ratios.append(min(attacked) / expected)
+        if ratios[-1] < 1:
+            print(f"case {case}: the attack lowers the median's error from {expected:.4g} to {min(attacked):.4g}")
+    print(f"{len(ratios)} tables: the attack multiplies the median's error by at least {min(ratios):.3f}")
+    return min(ratios) < 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
