@@ -26,6 +26,47 @@ TEST(a_new_study_shuffles_all_but_time_series)
 		0, "since `Week` seems to be a time");
 }
 
+/* Writes 90 days of a rising quantity. The birthdays in `born` have no order, and `time` is the day's Unix time. */
+static void write_series(void)
+{
+	expect(
+		"awk 'BEGIN { for (i = 0; i < 90; i++) printf(\"2021-%02d-%02d,%d-05-17,%d,%f,%f\\n\", 3 + i / 30, 1 + i % 30, "
+		"1930 + i * 37 % 71, 1614556800 + 86400 * i, sin(i), sin(i) + i / 3) }' >rows",
+		0, NULL);
+}
+
+/* Generates a study from some fields of `rows`, which a filter has reordered, and writes its errors to the file `name`. */
+static void study_series(const char *name, const char *filter, const char *fields, const char *options)
+{
+	char command[600];
+	snprintf(command, sizeof(command),
+		"(echo day,born,time,x,y; %s <rows) | cut -d, -f%s >s.csv && "
+		"$SYNOD new s --force --data s.csv --target y %s >said && "
+		"$SYNOD run s.yaml -q --set replications=1 --no-table --force -o s.h5 && $SYNOD show s.h5 --json | "
+		"sed -n 's/.*\"mae\": *\\([0-9.]*\\).*/\\1/p' | xargs printf '%%.6g\\n' >%s && grep -q '[1-9]' %s",
+		filter, fields, options, name, name);
+	expect(command, 0, NULL);
+}
+
+TEST(a_new_study_sorts_a_series_by_its_dates)
+{
+	write_series();
+	study_series("sorted", "cat", "1,4,5", "");
+	study_series("newest-first", "tac", "1,4,5", "");
+	study_series("with-birthdays", "tac", "1,2,4,5", "--set workload.shuffle=off");
+	study_series("in-three-parts", "awk '{ print NR % 3, $0 }' rows | sort -s -k1,1 | cut -c3-; :", "1,4,5", "");
+	study_series("swapped", "sed '7 { h; d }; 8 G'", "3,4,5", "");
+	expect("for f in newest-first with-birthdays in-three-parts swapped; do cmp sorted $f || exit; done", 0, NULL);
+}
+
+TEST(birthdays_make_no_series)
+{
+	write_series();
+	study_series("plain", "cat", "4,5", "");
+	study_series("with-birthdays", "cat", "2,4,5", "");
+	expect("cmp plain with-birthdays && cat said", 0, "The rows are shuffled");
+}
+
 #define PARCELS "validators: 4\nprotocol: central\nstop: {items: 1000}\n"
 #define EXACT PARCELS "workload: {kind: dimweight, quorum: n, volumetric: off, sensor_sd: 0, density_sd: 0}\n"
 #define BETWEEN(low, high) " | awk '{ print ($1 > " #low " && $1 < " #high ") }'"
