@@ -220,7 +220,7 @@ bool heading_identifies(const struct heading *heading)
 static bool may_be_value(const struct want *want, const struct heading *heading, bool only)
 {
 	return !(want->unit != NULL && heading_has_word(heading, WORDS_DERIVED)) &&
-		!(want->dates && heading_has_word(heading, WORDS_SPAN)) &&
+		!(want->unit != NULL && want->dates && heading_has_word(heading, WORDS_SPAN)) &&
 		!(only ? heading_is_row_number(heading) : heading_identifies(heading) || heading_has_word(heading, WORDS_SUM));
 }
 
@@ -589,4 +589,26 @@ bool columns_locate(const struct csv_table *header, const struct columns_request
 	}
 	arena_finish(&taking.scratch);
 	return found;
+}
+
+bool columns_need_positions(const struct csv_table *table, const char *columns)
+{
+	size_t position = 0, n_named = 0;
+	for (const char *at = columns; *at != '\0'; position++) {
+		struct want want;
+		at = read_want(at, &want);
+		if (want.optional || want.any || want.rest || want.sorts || position == table->n_columns ||
+			!column_is_numeric(table, position)) {
+			return false;
+		}
+		for (size_t i = 0; i < table->n_columns; i++) {
+			const struct heading heading = table_heading(table, i);
+			const bool is_named = fit_name(&want, &heading) > 0;
+			if (is_named && i != position) {
+				return false;
+			}
+			n_named += is_named;
+		}
+	}
+	return n_named < position;
 }

@@ -3,6 +3,7 @@
 
 #include "base/facts.h"
 #include "tables/take_columns.h"
+#include "workloads/labelled_reports.h"
 #include "workloads/training_tables.h"
 
 #include <stdio.h>
@@ -17,7 +18,7 @@ struct taken_table {
 	uint32_t n_validators;
 	enum label_reading labels;
 	const char *account;
-	char note[256], error[256];
+	char note[256], warning[256], error[256]; /* note: about the columns; warning: about the rows */
 };
 
 static const struct taken_table *take_table(
@@ -44,6 +45,9 @@ static const struct taken_table *take_table(
 	struct columns_request telling = *request;
 	telling.account = &taken->account;
 	taken->to = columns_take(reader->arena, table, &telling, taken->note, taken->error);
+	if (taken->to != NULL && strcmp(columns, LABELLED_REPORTS_COLUMNS) == 0) {
+		labelled_reports_warn(taken->to, taken->warning);
+	}
 	taken->next = reader->taken_tables;
 	reader->taken_tables = taken;
 	return taken;
@@ -119,6 +123,15 @@ static enum label_reading label_reading_of(const struct plugin_value *plugin)
 	return training_keeps_labels(plugin->settings) ? LABELS_AS_THEY_APPEAR : LABELS_SORTED;
 }
 
+/* `text` may be empty. */
+static void warn_of_file(struct reader *reader, const struct tree *file, const struct key_path *path, const char *text)
+{
+	if (*text != '\0') {
+		diagnostics_warning(reader->diagnostics, (struct place){file->place.source, PLACE_WHOLE, 0}, "%s: `%s`: %s",
+			path_text(path).text, excerpt(file->text).text, text);
+	}
+}
+
 bool read_columns(
 	struct reader *reader, const struct tree *value, const struct plugin_value *plugin, const struct key_path *path)
 {
@@ -151,6 +164,11 @@ bool read_columns(
 			good &= *at != NULL;
 			continue;
 		}
+		if (reader->is_alone && columns_need_positions(*at, request.columns)) {
+			warn_of_file(reader, table_name(file), &below,
+				"the columns are read by their positions, since their headings are not those that `synod list` names");
+			continue;
+		}
 		const struct taken_table *taken = take_table(reader, *at, &request);
 		*at = taken->to;
 		file = table_name(file);
@@ -159,9 +177,9 @@ bool read_columns(
 			diagnostics_error(reader->diagnostics, file->place, "%s: `%s` %s", path_text(&below).text,
 				excerpt(file->text).text, taken->error);
 			good = false;
-		} else if (*taken->note) {
-			diagnostics_warning(reader->diagnostics, (struct place){file->place.source, PLACE_WHOLE, 0}, "%s: `%s`: %s",
-				path_text(&below).text, excerpt(file->text).text, taken->note);
+		} else {
+			warn_of_file(reader, file, &below, taken->note);
+			warn_of_file(reader, file, &below, taken->warning);
 		}
 	}
 	return good;

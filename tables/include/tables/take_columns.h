@@ -55,4 +55,8 @@ const struct csv_table *columns_take(struct arena *arena, const struct csv_table
  * optional one is missing. False, with a sentence, if one is missing or ambiguous. */
 bool columns_locate(const struct csv_table *header, const struct columns_request *request, size_t *at, char error[256]);
 
+/* Does the header lack a wanted name, although the first columns may be the wanted ones in their order? They must then have
+ * numbers, and no heading may name a wanted column at another position. False if a wanted column is optional. */
+bool columns_need_positions(const struct csv_table *table, const char *columns);
+
 #endif
