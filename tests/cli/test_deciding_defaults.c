@@ -411,6 +411,16 @@ TEST(the_legend_has_the_window_and_after_faults_the_timeout_of_clients)
 	only_first_says("--set protocol=hotstuff", "--set protocol=none", "`workload.client_timeout`");
 }
 
+TEST(the_legend_has_the_growth_of_timeouts_if_leaders_may_fail)
+{
+	write_file("s.yaml", "validators: 7\nprotocol: jolteon\nworkload: vector\nstop: {items: 2}\n");
+	only_first_says("--set 'faults=[{kind: crash, nodes: [6]}]'", "", "`protocol.timeout_growth` 1.2");
+	only_first_says("--set protocol=pbft --set 'attacks=[{kind: silent, count: 1}]'",
+		"--set protocol=pbft --set 'attacks=[{kind: random, count: 1}]'", "`protocol.timeout_growth` 2");
+	only_first_says("--set 'attacks=[{kind: silent, count: 1}]'",
+		"--set 'attacks=[{kind: silent, count: 1}]' --set protocol.timeout_growth=1.2", "`protocol.timeout_growth`");
+}
+
 TEST(the_legend_has_only_an_aggregator_and_a_threshold_that_act)
 {
 	write_file("s.yaml",

@@ -32,7 +32,7 @@ static const char vote_in_the_past[] =
  * final although views between them have failed. Only 1 sees the certificate of the first block, and only 3 that of a
  * conflicting block in view 2. View 4 extends the first block, and view 6 the second one. */
 static const char fast_hotstuff[] = "seed: 1\nstop: {items: 60}\nvalidators: 4\nliveness_bound: 200 s\n"
-									"protocol: {kind: jolteon, view_timeout: 200 ms%s}\n"
+									"protocol: {kind: jolteon, view_timeout: 200 ms, timeout_growth: 2%s}\n"
 									"network: {latency: 10 ms}\n"
 									"workload: {kind: requests, clients: 4, client_timeout: 30 s}\n"
 									"faults:\n"
@@ -171,7 +171,7 @@ static const char many_views[] =
 
 /* Slow validators and late messages: leaders do not get blocks in time that others have voted for. */
 static const char late_blocks[] =
-	"seed: 1176\nvalidators: 9\nprotocol: {kind: monadbft, view_timeout: 100 ms%s}\n"
+	"seed: 1176\nvalidators: 9\nprotocol: {kind: monadbft, view_timeout: 100 ms, timeout_growth: 2%s}\n"
 	"network: {latency: {kind: normal, mean: 40 ms, sd: 15 ms}, loss: 0.05}\nstop: {items: 89}\n"
 	"liveness_bound: 200 s\nworkload: {kind: kv, clients: 1, outstanding: 2}\n"
 	"faults: [{kind: slow-node, delay: 78 ms, nodes: [1, 8, 3], from: 4369 ms, until: 10378 ms}]\n";
@@ -213,7 +213,7 @@ TEST(chained)
 		{"commit-short", "hotstuff", CHAIN_BROKEN, .run = 61},
 		{"commit-short", "jolteon", CHAIN_BROKEN, one_certificate},
 		{"commit-short", "monadbft", CHAIN_BROKEN, two_blocks},
-		{"not-proposed-again", "monadbft", CHAIN_BROKEN " speculation", .run = 251},
+		{"not-proposed-again", "monadbft", CHAIN_BROKEN " speculation", .run = 475},
 		{"refusals-short", "monadbft", CHAIN_BROKEN " speculation", late_blocks},
 	};
 	find_bugs(bugs, sizeof(bugs) / sizeof(bugs[0]));

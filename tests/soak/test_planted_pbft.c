@@ -32,7 +32,7 @@ TEST(pbft)
 		{"quorum-one-less", "pbft", "agreement", .run = 5},
 		{"prepared-ignored", "pbft", "agreement", .run = 4},
 		{"null-skipped", "pbft", "agreement total-order", .run = 14},
-		{"watermark-off", "pbft", "agreement total-order", .settings = ", checkpoint_interval: 4", .run = 124},
+		{"watermark-off", "pbft", "agreement total-order", .settings = ", checkpoint_interval: 4", .run = 2},
 		{"reply-cache-dropped", "pbft", "exactly-once", .run = 5},
 		{"checkpoint-f", "pbft", "agreement", false_checkpoint, .settings = ", checkpoint_interval: 4"},
 		{"state-on-f", "pbft", "agreement", false_state, .settings = ", checkpoint_interval: 4"},

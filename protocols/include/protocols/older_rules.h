@@ -10,5 +10,6 @@ void protocol_use_rules_of_0_9(struct plugin_value *protocol);
 void protocol_use_rules_of_1_0(struct plugin_value *protocol);
 void protocol_use_rules_of_1_1(struct plugin_value *protocol);
 void protocol_use_rules_of_1_3(struct plugin_value *protocol);
+void protocol_use_rules_of_1_4(struct plugin_value *protocol);
 
 #endif

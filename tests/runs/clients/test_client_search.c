@@ -92,3 +92,44 @@ TEST(clients_leave_a_crashed_validator)
 			"completed", "served_in_time > 0.9, latency_mean_s < 0.5");
 	}
 }
+
+/* Each validator's CPU is half busy with requests. A queue that stops for 5 s of 30 s delays the mean by 0.4 s, and by twice
+ * as much if its backlog must pass that CPU. Clients that repeated the backlog would bury the validators. */
+TEST(busy_validators_recover_from_an_outage)
+{
+	static const char *const protocols[] = {"pbft", "tendermint", "qbft", "hotstuff", "jolteon"};
+	for (size_t i = 0; i < sizeof(protocols) / sizeof(protocols[0]); i++) {
+		for (int from_s = 0; from_s <= 2; from_s += 2) {
+			assert_run(run_text("validators: 4\nprotocol: %s\nnode: {receive: 4 ms}\nstop: {items: 3000}\n"
+								"workload: {kind: requests, arrivals: 100 /s}\n"
+								"faults: [{kind: partition, groups: [[1, 2]], from: %d s, lasts: 5 s}]\n",
+						   protocols[i], from_s),
+				"completed", "unanswered = 0, latency_mean_s < 2");
+		}
+	}
+}
+
+/* In 20 s, the backoff alone would send each of the 50 requests six times to each of four validators. The client begins to probe
+ * at its second timeout, once a second. A request to the coordinator gains nothing from a repetition, as one to all does. */
+TEST(a_client_probes_before_its_first_answer)
+{
+	static const struct {
+		const char *protocol, *sent;
+	} cases[] = {{"central", "client_messages = 118 +- 2"}, {"tendermint", "client_messages = 472 +- 8"}};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		struct outcome *outcome = run_text("validators: 4\nprotocol: %s\nliveness_bound: off\nstop: {time: 20 s}\n"
+										   "workload: {kind: requests, outstanding: 50, client_timeout: 500 ms}\n"
+										   "faults: [{kind: crash, nodes: [0, 1, 2, 3], until: 30 s}]\n",
+			cases[i].protocol);
+		assert_run(outcome, "completed", cases[i].sent);
+	}
+}
+
+/* The gateways of the validators that were cut off get their answers only when these validators have fetched all updates. */
+TEST(central_catches_up_under_predictions)
+{
+	assert_run(run_text("validators: 5\nprotocol: central\nnetwork: {latency: 10 ms}\nnode: {receive: 4 ms}\n"
+						"workload: {kind: vector, arrivals: 20 /s}\nstop: {items: 600}\n"
+						"faults: [{kind: partition, groups: [[2, 3, 4]], from: 1 s, lasts: 7 s}]\n"),
+		"completed", "unanswered = 0, latency_max_s < 26");
+}
