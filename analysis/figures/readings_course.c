@@ -387,7 +387,8 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 		.shared_y = true,
 		.n_legend = course->attacked ? 4 : 3,
 		.legend = {{LEGEND_STROKE, STYLE_TRUTH, "truth"}, {LEGEND_STROKE, plot_style(COLOUR_HONEST), "decision"},
-			{LEGEND_PALE_BAR, COLOUR_HONEST, "honest reports"}, {LEGEND_POINT, STYLE_LIE, "extreme false reports"}}};
+			{LEGEND_PALE_BAR, COLOUR_HONEST, course->attacked ? "unchanged reports" : "honest reports"},
+			{LEGEND_POINT, STYLE_LIE, "extreme false reports"}}};
 	if (course->attacked) {
 		page.legend[page.n_legend++] = (struct legend_item){LEGEND_PALE_BAR, COLOUR_ATTACK, "attack"};
 	}

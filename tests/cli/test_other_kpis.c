@@ -73,3 +73,19 @@ TEST(a_low_figure_prints_its_caption_and_then_numbers_its_names)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+/* Validators 5 and 6 attack, but their factor changes nothing. Validator 6 always reads far too much, and 0 does so once. */
+TEST(an_active_attacker_is_not_called_honest)
+{
+	write_file("t.csv", "a,b,c,d,e,f,g\n10.1,10.2,10.3,10.4,10.5,10.35,90\n70,10.2,10.3,10.4,10.5,10.35,90\n");
+	write_file("t.yaml",
+		"protocol: raft\nworkload: {kind: readings, data: t.csv, quorum: n}\nscorer: mad\n"
+		"attacks: [{kind: targeted, factor: 1, nodes: [5, 6]}]\n");
+	prints(KPI_OF("honest_reject_rate", ""), "0.1");
+	prints(KPI_OF("false_reject_rate", ""), "0.214286");
+	expect("$SYNOD show t.h5 --summary --long >said; ! grep 'unchanged rej' said && cat said", 0, "honest rejected");
+	expect(
+		"$SYNOD run t.yaml --long --set 'attacks.0.nodes=[0, 1, 2, 3, 4, 5, 6]' >said; ! grep 'honest rej' said && cat said",
+		0, "unchanged rejected");
+	expect("$SYNOD run t.yaml --kpi precision", 2, "did you mean `detection_precision`?");
+}

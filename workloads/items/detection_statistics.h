@@ -21,6 +21,9 @@ void scores_lied(struct scores *scores, uint32_t identity, sim_time now);
 /* Counts a scored prediction. */
 void scores_count(const struct outside *outside, struct scores *scores, uint32_t identity, double score, bool accepted,
 	bool attacked);
+/* To be called after scores_count for an unchanged prediction, if an attack of its sender was in force. Such a prediction is
+ * neither false nor honest: a scorer with a memory rightly distrusts it. */
+void scores_count_spared(struct scores *scores, bool accepted);
 /* Counts a false prediction that was refused before scoring. */
 void scores_count_refused(struct scores *scores, uint32_t identity, sim_time now);
 

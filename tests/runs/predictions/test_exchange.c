@@ -717,13 +717,13 @@ static const char *random_table(uint64_t seed)
 static void assert_same_but_for_costs(const struct outcome *plain, const struct outcome *exchanged, const char *rule)
 {
 	const char *costs = " bytes bytes_per_item events instances transactions_per_item ";
-	const char *lacking = " commit_mean_s commit_p50_s commit_p99_s proposer_commit_mean_s block_time_mean_s "
-						  "messages_per_instance bytes_per_instance false_reject_rate shift reports_left_out ";
+	const char *absent = " commit_mean_s commit_p50_s proposer_commit_mean_s messages_per_instance block_time_mean_s "
+						 "commit_p99_s bytes_per_instance false_reject_rate honest_reject_rate shift reports_left_out ";
 	const struct kpi_list *list = &plain->summary.schemas->kpis;
 	for (size_t i = 0; i < list->n; i++) {
 		char word[80];
 		snprintf(word, sizeof(word), " %s ", list->kpis[i]->name);
-		const double wanted = strstr(lacking, word) != NULL ? NAN : plain->summary.kpis[i];
+		const double wanted = strstr(absent, word) != NULL ? NAN : plain->summary.kpis[i];
 		const double got = kpi(exchanged, list->kpis[i]->name);
 		if (strstr(costs, word) == NULL && (isnan(got) != isnan(wanted) || fabs(got - wanted) > 1e-9)) {
 			fail_msg("%s:%sis %g, not %g", rule, word, got, wanted);

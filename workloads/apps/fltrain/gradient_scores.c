@@ -138,7 +138,8 @@ void screening_conclude(const struct screening *screening, const struct fltrain_
 			.median = screening->medians == NULL ? real_nan() : screening->medians[i],
 			.scored = screening->medians == NULL || !isnan(screening->medians[i]),
 			.rejected = !screening->accepted[i],
-			.attacked = after->rows[node]->attacked};
+			.attacked = after->rows[node]->attacked,
+			.is_of_attacker = after->rows[node]->is_of_attacker};
 	}
 	after->verdicts = verdicts;
 	after->scorer_memory = script_memory_copy(&screening->context.memory_after, shared->arena);

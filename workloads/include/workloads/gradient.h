@@ -12,6 +12,7 @@ struct gradient {
 	uint64_t digest; /* of the numbers in the store */
 	const float *values;
 	bool attacked;              /* for the KPIs; no rule sees it */
+	bool is_of_attacker;        /* likewise: an attack of its sender was in force */
 	const float *found_finite;  /* equals `values` if these were tested while they were in the cache */
 	struct held_gradient *held; /* the owner of its memory */
 };
