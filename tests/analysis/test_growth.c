@@ -220,14 +220,15 @@ TEST_WITH(test_who_waits, folder_setup, folder_teardown)
 		assert_non_null(at);
 	}
 	free(data);
-	expect_text(caption_of(figures, "survival.gp"), "3 runs without a detection are censored at their end.");
+	expect_text(caption_of(figures, "survival.gp"), "3 runs that still await a detection are censored at their end.");
 	/* The last of three runs had no outage. */
 	const struct column outages[] = {{"recovered_s", COLUMN_REAL, "s", "", "time until service is back", SORT_TIME},
 		{"outage_from_s", COLUMN_REAL, "s", "", "", SORT_TIME}, kpis[1]};
 	const double calm[] = {1, 5, 9, never, 5, 9, never, never, 9};
 	write_runs(in_folder(state, "calm.h5"), NULL, outages, 3, calm, 3);
 	expect_figures(FIGURES(in_folder(state, "calm.h5"), figures, .kind = "survival"), 0);
-	expect_text(caption_of(figures, "survival.gp"), "1 run without an outage is left out.", "1 run without a recovery");
+	expect_text(caption_of(figures, "survival.gp"), "1 run without an outage is left out.",
+		"1 run that still awaits a recovery");
 	/* The last run waits 30 s in vain, and events of the others come within 0.2 s. */
 	const double soon[] = {.1, 9, .2, 9, never, 30};
 	write_runs(in_folder(state, "soon.h5"), NULL, kpis, 2, soon, 3);
