@@ -86,6 +86,18 @@ static void add_replication(
 	limit->of_replications[limit->n++] = value;
 }
 
+/* A run can meet a condition by omitting the hard work. The cell may also have runs that missed the condition. */
+static unsigned troubles_while_held(const struct limits *limits, const struct pivot_cell *cell, size_t row)
+{
+	const struct run_outcome *run = &limits->frame->outcomes[row];
+	if (limits->outcomes[row] != SEARCH_HOLDS) {
+		return 0;
+	}
+	const unsigned of_values = run->undecided > 0 ? 1U << GAP_OF_VALUES : 0;
+	const bool is_unfinished = run->left.cause != CAUSE_NONE || run->overloaded;
+	return cell_troubles(cell) & (is_unfinished ? ~0U : of_values);
+}
+
 static struct limit limit_of(struct limits *limits, const double *hidden, const struct group *groups, size_t n_groups)
 {
 	size_t n = 0;
@@ -100,7 +112,8 @@ static struct limit limit_of(struct limits *limits, const double *hidden, const 
 	size_t *rows = memory_zeroed(n, sizeof(*rows));
 	for (size_t i = 0, at = 0; i < n_groups; i++) {
 		for (size_t r = 0; r < groups[i].cell->n_replications; r++) {
-			rows[at++] = groups[i].cell->replications[r].row;
+			rows[at] = groups[i].cell->replications[r].row;
+			limit.troubles |= troubles_while_held(limits, groups[i].cell, rows[at++]);
 		}
 	}
 	sort_stable_with(rows, n, sizeof(*rows), compare_rows, limits);

@@ -19,10 +19,11 @@ struct limit {
 	double lowest, highest;           /* of the replications' limits; infinite: outside the range */
 	double fails_at;                  /* the mean of the next harder values that were run; NaN like `value` */
 	size_t ended_by[SEARCH_OUTCOMES]; /* the outcomes at these values */
-	double least, most;               /* the range of the key */
-	double n_nodes;                   /* of which the key is a share that is rounded; 0: it is no such share */
-	double *of_replications;          /* n limits, in order */
-	size_t *rows;                     /* their runs; SIZE_MAX: no value held */
+	unsigned troubles;       /* bits of enum kpi_gap, for the work that runs omitted while the condition held */
+	double least, most;      /* the range of the key */
+	double n_nodes;          /* of which the key is a share that is rounded; 0: it is no such share */
+	double *of_replications; /* n limits, in order */
+	size_t *rows;            /* their runs; SIZE_MAX: no value held */
 };
 
 struct limits {

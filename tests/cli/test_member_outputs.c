@@ -34,7 +34,7 @@ TEST(each_output_names_completed_runs_beyond_the_bound)
 	expect("$SYNOD show both.h5", 0, "5 " TOO_MANY);
 	expect("$SYNOD show both.h5 --latex", 0, "more than f members attacked");
 	expect("$SYNOD stats both.h5 --kpi unsafe", 0, TOO_MANY);
-	expect("$SYNOD stats both.h5 --kpi mae --csv", 0, ",5,0\n");
+	expect("$SYNOD stats both.h5 --kpi mae --csv", 0, ",5,0,\"had too many attackers among the members\",\"\"\n");
 	expect("$SYNOD stats both.h5 --kpi mae --json", 0, "\"runs_over_bound\": 5");
 	expect(
 		"$SYNOD plot both.h5 --kind box --kpi messages_per_item --note none -o box.svg", 0, "†: some runs " TOO_MANY);
