@@ -89,3 +89,13 @@ TEST(an_active_attacker_is_not_called_honest)
 		0, "unchanged rejected");
 	expect("$SYNOD run t.yaml --kpi precision", 2, "did you mean `detection_precision`?");
 }
+
+/* An outage delays a tenth of the requests by seconds. The slow network has the highest mean, and a similar median. */
+TEST(the_median_is_named_if_a_few_items_make_the_mean)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: pbft\nstop: {items: 100}\nworkload: {kind: requests, arrivals: {kind: regular, rate: 5 /s}}\n"
+		"zip:\n  network.latency: [1 ms, 80 ms]\n  faults: [[{kind: crash, nodes: [1, 2], from: 5 s, until: 7 s}], []]\n");
+	expect("$SYNOD run t.yaml", 0, "latency_p50_s ");
+	expect("$SYNOD run t.yaml --set 'zip.faults=[[], []]' | grep latency_p50_s", 1, NULL);
+}
