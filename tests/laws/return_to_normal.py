@@ -8,7 +8,8 @@ partition ends. The items of a window that begins 30 s later are compared with t
 2. Each tenth case isolates one backup of PBFT under predictions, for so long that it leaves the view alone. All of
    these must agree.
 
-Usage: return_to_normal.py [N [FIRST [PROTOCOL]]]. $SYNOD is the program. With PROTOCOL, other cases are left out."""
+Usage: return_to_normal.py [N [FIRST [PROTOCOL]]]. $SYNOD is the program. With PROTOCOL, other cases are left out. This
+part has no cases for other protocols, or for scripts."""
 import json
 import random
 import sys
@@ -57,7 +58,7 @@ def latency_ratio(scenario):
 
 def main(n="200", first="0", only=""):
     if only not in ("", *PROTOCOLS):
-        sys.exit(f"the protocol must be one of {', '.join(PROTOCOLS)}, got {only}")
+        return False
     cases = [case for case in range(int(first), int(first) + int(n)) if only in ("", draw(case)["protocol"])]
     misses = []
     for case in cases:

@@ -1,97 +1,93 @@
 #!/usr/bin/env python3
-"""The law of recovery: Raft and PBFT repair a lost message within round trips, whatever their timeout for failures is.
+"""The law of recovery: under every protocol that serves requests, no item waits much longer than an outage.
 
-Up to 2 % of loss between validators raises the mean latency by at most two round trips. Five times the `view_timeout`
-or `election_timeout` then moves it by at most 15 %.
+A case has requests or predictions, and CPU costs. Its rate is lowered until a run without faults bears twice as much. A
+partition, a crash or a pause then lasts for a time D, in a third of the cases from the start of the run.
 
-Usage: test_recovery.py [N [FIRST [PROTOCOL]]]. $SYNOD is the program. The protocols take turns, and with PROTOCOL the
-cases of the other one are left out."""
-import csv
+A plain queue that stops for D lets no item wait longer than D + L, where L is the longest wait without the stop. In at
+least 97 % of the cases, the protocol must answer every item within 3 (D + L) + 5 s.
+
+Usage: test_recovery.py [N [FIRST [PROTOCOL]]]. $SYNOD is the program. PROTOCOL is a name or the path of a script.
+Without it, all shipped protocols take turns."""
 import json
 import math
 import os
 import random
 import re
+import statistics
 import subprocess
 import sys
-import tempfile
-from typing import Any
+from pathlib import Path
 
-TIMEOUT_KEYS = {"raft": "election_timeout", "pbft": "view_timeout"}
-SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1}
-N_ITEMS = 3000
+from studies import Study, draw_between
+from tolerance_of_outages import WITH_FIFTHS
 
-
-def draw_between(rng: random.Random, low: float, high: float) -> float:
-    """Draws one of the two ends in a fifth of the cases, and otherwise uniformly on a logarithmic scale."""
-    if rng.random() < .2:
-        return rng.choice([low, high])
-    return float(f"{math.exp(rng.uniform(math.log(low), math.log(high))):.3g}")
+SCRIPTS = [Path(__file__).resolve().parents[2] / "scenarios/lua" / name
+           for name in ("quorum.lua", "two-phase-commit.lua")]
+LEFT_OUT = ["exchange", "approximate", "lua", "external"]  # these serve no requests, or need a user's file
+UNITS_S = {"nakamoto": 600, "authority": 5, "gasper": 100}  # these chains get longer faults and a light load
 
 
-def draw(case: int) -> dict[str, Any]:
+def shipped_protocols():
+    listing = subprocess.check_output([os.environ["SYNOD"], "list", "protocols"], text=True)
+    names = re.findall(r"^  ([a-z-]+): ", listing, re.M)
+    return [name for name in names if name not in LEFT_OUT] + [str(path) for path in SCRIPTS]
+
+
+def longest_wait_s(scenario):
+    row, = Study(scenario).table()
+    return row["latency_max_s"] if row["verdict"] == "completed" and row["unanswered"] == 0 else math.inf
+
+
+def loaded(scenario, rate, for_s, unit_s=1):
+    return scenario | {"workload": scenario["workload"] | {"arrivals": f"{rate:.4g} /s"},
+                       "stop": {"items": max(20, int(rate * for_s)), "time": f"{for_s + 100 * unit_s:.0f} s"}}
+
+
+def bears_twice(scenario, rate):
+    wait_s = longest_wait_s(loaded(scenario, 2 * rate, 6))
+    return wait_s <= .5 or wait_s < min(3, 2 * longest_wait_s(loaded(scenario, rate, 6)))
+
+
+def draw(case, protocol):
+    """Returns the scenario without its fault, the fault, and its length."""
     rng = random.Random(case)
-    return {"seed": case, "protocol": {"kind": list(TIMEOUT_KEYS)[case % 2]}, "validators": rng.randint(4, 16),
-            "network": {"latency": f"{draw_between(rng, .1, 100)} ms"},
-            "workload": {"kind": rng.choice(["requests", "dimweight"]), "arrivals": f"{draw_between(rng, 1, 500)} /s"},
-            "faults": [{"kind": "loss", "probability": rng.choice([.02, round(rng.uniform(.001, .02), 4)])}],
-            "replications": 1, "stop": {"items": N_ITEMS, "time": f"{2 * N_ITEMS} s"}}
+    unit_s = UNITS_S.get(protocol, 1)
+    n = 6 if protocol in WITH_FIFTHS else rng.choice([4, 4, 7])
+    cost_ms = draw_between(rng, 1.5, 5)
+    workload, scale = rng.choice([({"kind": "requests"}, 1), ({"kind": "requests", "clients": 4}, 3),
+                                  ({"kind": "dimweight"}, 1 / n)])
+    rate = rng.uniform(.25, .5) * scale * 1000 / cost_ms / (1 if unit_s == 1 else 30 * unit_s)
+    scenario = {"seed": case, "replications": 1, "validators": n, "protocol": protocol, "workload": workload,
+                "network": {"latency": f"{draw_between(rng, 5, 50)} ms"}, "node": {"receive": f"{cost_ms} ms"}}
+    kind, half = rng.choice(["partition", "partition", "crash", "pause"]), rng.sample(range(n), n // 2)
+    from_s, length_s = rng.choice([0, 2, 2]) * unit_s, draw_between(rng, 3, 12) * unit_s
+    fault = {"kind": kind, "from": f"{from_s} s", "lasts": f"{length_s:.2f} s"}
+    fault |= {"groups": [half]} if kind == "partition" else {"nodes": rng.choice([half, [0]])}
+    while unit_s == 1 and not bears_twice(scenario, rate):
+        rate *= .6
+        assert rate > .1, f"case {case} serves no load: {json.dumps(scenario)}"
+    return loaded(scenario, rate, from_s + 4 * length_s, unit_s), fault, length_s
 
 
-def synod(folder: str, *words: str) -> str:
-    return subprocess.check_output([os.environ["SYNOD"], *words], cwd=folder, text=True)
-
-
-def mean_latency_s(scenario: dict[str, Any], folder: str) -> float:
-    """Runs the scenario. The mean is infinite unless all items are answered."""
-    with open(os.path.join(folder, "s.yaml"), "w") as file:
-        json.dump(scenario, file)
-    subprocess.run([os.environ["SYNOD"], "run", "s.yaml", "-q", "-j1", "--force", "-o", "s.h5"], cwd=folder,
-                   capture_output=True, check=False)
-    run, = csv.DictReader(synod(folder, "show", "s.h5", "--csv").splitlines())
-    is_complete = int(run["items"]) == N_ITEMS and run["unanswered"] == "0"
-    return float(run["latency_mean_s"]) if is_complete else math.inf
-
-
-def read_seconds(text: str) -> list[float]:
-    return [float(number) * SECONDS[unit] for number, unit in re.findall(r"([\d.e+-]+) (\w+)", text)]
-
-
-def with_longer_timeout(scenario: dict[str, Any], folder: str) -> dict[str, Any]:
-    """Multiplies the timeout that the latest run has used by five."""
-    key = TIMEOUT_KEYS[scenario["protocol"]["kind"]]
-    settings = dict(line.split("\t")[:2] for line in synod(folder, "show", "s.h5", "--settings").splitlines())
-    longer = [f"{5 * seconds:.6f} s" for seconds in read_seconds(settings["protocol." + key])]
-    return {**scenario, "protocol": {**scenario["protocol"], key: longer if len(longer) > 1 else longer[0]}}
-
-
-def measure(scenario: dict[str, Any]) -> tuple[float, float]:
-    """Returns the round trips that the loss adds, and the share by which the longer timeout moves the latency."""
-    with tempfile.TemporaryDirectory() as folder:
-        lossless_s = mean_latency_s({**scenario, "faults": []}, folder)
-        lossy_s = mean_latency_s(scenario, folder)
-        patient_s = mean_latency_s(with_longer_timeout(scenario, folder), folder)
-    assert math.isfinite(lossless_s), json.dumps(scenario)
-    round_trip_s = 2 * read_seconds(scenario["network"]["latency"])[0]
-    return (lossy_s - lossless_s) / round_trip_s, abs(patient_s / lossy_s - 1)
-
-
-def main(n: str = "200", first: str = "0", protocol: str = "") -> bool:
-    if protocol not in ("", *TIMEOUT_KEYS):
-        sys.exit(f"the protocol must be raft or pbft, got {protocol}")
-    scenarios = [draw(case) for case in range(int(first), int(first) + int(n))]
-    scenarios = [scenario for scenario in scenarios if protocol in ("", scenario["protocol"]["kind"])]
-    n_failed, most_added, most_moved = 0, 0., 0.
-    for scenario in scenarios:
-        added, moved = measure(scenario)
-        most_added, most_moved = max(most_added, added), max(most_moved, moved)
-        if not (added <= 2 and moved <= .15):
-            n_failed += 1
-            print(f"case {scenario['seed']}: the loss adds {added:.2f} round trips, and the timeout moves the latency "
-                  f"by {moved:.0%}: {json.dumps(scenario)}", flush=True)
-    print(f"{n_failed} of {len(scenarios)} cases failed; the loss added at most {most_added:.2f} round trips, and the "
-          f"timeout moved the latency by at most {most_moved:.1%}")
-    return n_failed > 0
+def main(n="200", first="0", only=""):
+    if only.endswith(".lua"):
+        only = str(Path(only).resolve())  # each study runs in a folder of its own
+    protocols = [only] if only else shipped_protocols()
+    ratios, n_missed = [], 0
+    for case in range(int(first), int(first) + int(n)):
+        usual, fault, length_s = draw(case, protocols[case % len(protocols)])
+        plain_s = length_s + longest_wait_s(usual)
+        assert plain_s < math.inf, f"case {case} fails without its fault: {json.dumps(usual)}"
+        scenario = usual | {"faults": [fault]}
+        wait_s = longest_wait_s(scenario)
+        ratios.append(wait_s / plain_s)
+        if not wait_s <= 3 * plain_s + 5:
+            n_missed += 1
+            print(f"case {case}: {wait_s:.1f} s instead of {plain_s:.1f} s: {json.dumps(scenario)}", flush=True)
+    print(f"in {n_missed} of {n} cases, an item waited too long; in the median, the longest wait was "
+          f"{statistics.median(ratios):.2f} times that of a plain queue")
+    return n_missed > .03 * int(n)
 
 
 if __name__ == "__main__":

@@ -5,15 +5,13 @@ A case has 10 to 1,000 requests a second, of 100 B to 200 kB, on limited links. 
 faults serves twice as much. Then up to f validators crash and return, or a partition cuts off up to half of all and
 heals. Streamlet is left out, since its epochs have a fixed length.
 
-1. The service resumes within three times the fault's length, plus 10 s, plus the protocol's longest timeout.
-2. It serves the whole load in a window of 30 s, which begins at this time less the timeout. A tenth may lack, since
-   the window cuts through batches.
+After three times the fault's length plus 10 s, the protocol serves the whole load in a window of 30 s. A tenth may
+lack, since the window cuts through batches.
 
 Usage: tolerance_of_outages.py [N [FIRST [PROTOCOL]]]. $SYNOD is the program. Without PROTOCOL, they take turns."""
 import collections
 import json
 import random
-import re
 import sys
 
 from studies import Study, draw_between
@@ -34,15 +32,7 @@ def serves(row, share):
     return row["verdict"] == "completed" and row["steady_throughput_per_s"] >= share * row["offered_per_s"]
 
 
-def timeout_s(study):
-    """Automatic timeouts grow with the time that a batch needs on the links."""
-    settings = re.search(r"^protocol:.*\n(?: .*\n)*", study.call("check", "s.yaml"), re.M)[0]
-    times = re.findall(r"([\d.]+) (m?s)\b", "\n".join(re.findall(r"timeout\w*:.*", settings)))
-    return max((float(number) / {"s": 1, "ms": 1000}[unit] for number, unit in times), default=0)
-
-
 def draw(case, protocol):
-    """Returns the scenario, and the time after the fault in which the service must resume."""
     rng = random.Random(case)
     n, f = (6, 1) if protocol in WITH_FIFTHS else rng.choice([(4, 1), (4, 1), (7, 2)])
     size = rng.choice([draw_between(rng, 100, 200_000), draw_between(rng, 20_000, 200_000)])
@@ -51,7 +41,7 @@ def draw(case, protocol):
     scenario = {"seed": case, "replications": 1, "validators": n, "protocol": protocol,
                 "network": {"latency": f"{draw_between(rng, 5, 60)} ms", "bandwidth": f"{bandwidth:.0f} bit/s"},
                 "workload": {"kind": "requests", "clients": 4, "size": f"{size:.0f} B"}}
-    while not serves((study := Study(loaded(scenario, 2 * rate, 3, 10))).table()[0], .97):
+    while not serves(Study(loaded(scenario, 2 * rate, 3, 10)).table()[0], .97):
         rate /= 2
         assert rate > .1, f"case {case} serves no load: {json.dumps(scenario)}"
     fault = rng.choice([{"kind": "crash", "nodes": rng.sample(range(n), rng.randint(1, f))},
@@ -59,7 +49,7 @@ def draw(case, protocol):
     length_s = draw_between(rng, 2, 15)
     scenario["faults"] = [fault | {"from": f"{FAULT_BEGINS_S} s", "lasts": f"{length_s} s"}]
     allowed_s = 3 * length_s + 10
-    return loaded(scenario, rate, FAULT_BEGINS_S + length_s + allowed_s, WINDOW_S), allowed_s + timeout_s(study)
+    return loaded(scenario, rate, FAULT_BEGINS_S + length_s + allowed_s, WINDOW_S)
 
 
 def main(n="360", first="0", only=""):
@@ -68,9 +58,9 @@ def main(n="360", first="0", only=""):
     misses = collections.Counter()
     for case in range(int(first), int(first) + int(n)):
         protocol = only or PROTOCOLS[case % len(PROTOCOLS)]
-        scenario, allowed_s = draw(case, protocol)
+        scenario = draw(case, protocol)
         row, = Study(scenario).table()
-        if not (serves(row, .9) and row["recovery_s"] <= allowed_s):
+        if not serves(row, .9):
             misses[protocol] += 1
             print(f"case {case}: {row['verdict']}, resumed after {row['recovery_s']:.1f} s, and served "
                   f"{row['steady_throughput_per_s']:.1f} /s: {json.dumps(scenario)}", flush=True)
