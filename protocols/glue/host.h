@@ -36,8 +36,9 @@ struct glue_history {
 struct glue_host {
 	const struct glue *glue;
 	void *state;
-	uint64_t view;   /* as last reported */
-	uint32_t leader; /* the same */
+	uint64_t view;                /* as last reported */
+	uint32_t leader;              /* the same */
+	struct node_list next_voters; /* of the last change that it has taken under this view and leader; may be empty */
 	struct glue_disk disk;
 	struct glue_history executed; /* by synod's replica, which keeps its state in a crash */
 	uint64_t applied;             /* by the library since its start; at most executed.n */

@@ -17,10 +17,14 @@ const struct plugin *const builtin_faults[] = {&fault_crash.plugin, &fault_pause
 	&fault_asynchrony.plugin, &fault_rule.plugin, &fault_step.plugin, &fault_chaos.plugin, &fault_against_coin.plugin,
 	NULL};
 
+bool fault_is_step(const struct plugin_value *fault)
+{
+	return fault->plugin == &fault_step.plugin;
+}
+
 bool fault_changes_members(const struct plugin_value *fault)
 {
-	return fault->plugin == &fault_step.plugin &&
-		((const struct fault_step *)fault->settings)->action == STEP_CHANGE_MEMBERSHIP;
+	return fault_is_step(fault) && ((const struct fault_step *)fault->settings)->action == STEP_CHANGE_MEMBERSHIP;
 }
 
 sim_time fault_release_ns(const struct plugin_value *fault)

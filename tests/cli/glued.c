@@ -1,11 +1,24 @@
 /* A module on synod/glue.h. Validator 0 stores each request, and sends its whole log to validator 1 and a snapshot to the
- * others. The settings choose how it syncs, and how it misbehaves: mostly when it restarts with a log. */
+ * others. The settings choose how it syncs, and how it misbehaves: mostly when it restarts with a log.
+ * The protocol `glued` has only the necessary hooks, and `stepped` also takes steps. */
 #include "synod/glue.h"
 
 #include <stdlib.h>
 
 enum { SYNC_LATER, SYNC_BLOCKS, SYNC_NEVER, SYNC_OTHER };
-enum { FLAW_NONE, FLAW_ASSERT, FLAW_ABORT, FLAW_NULL, FLAW_REVERSED, FLAW_CLOCK, FLAW_RARE, FLAW_TWO };
+enum {
+	FLAW_NONE,
+	FLAW_ASSERT,
+	FLAW_ABORT,
+	FLAW_NULL,
+	FLAW_REVERSED,
+	FLAW_CLOCK,
+	FLAW_RARE,
+	FLAW_TWO,
+	FLAW_ALONE,
+	FLAW_NO_STEP,
+	FLAW_NO_PART
+};
 enum { LOG, SNAPSHOT };
 #define ENTRIES_MAX 1000
 
@@ -18,14 +31,17 @@ static const struct param params[] = {
 	GLUE_PARAMS,
 	{PARAM(CHOICE, "sync", struct settings, sync), .choices = "later|blocks|never|other", .fallback = "later",
 		.help = "sync"},
-	{PARAM(CHOICE, "flaw", struct settings, flaw), .choices = "none|assert|abort|null-pointer|reversed|clock|rare|two",
-		.fallback = "none", .help = "flaw"},
+	{PARAM(CHOICE, "flaw", struct settings, flaw),
+		.choices = "none|assert|abort|null-pointer|reversed|clock|rare|two|alone|no-step|no-part", .fallback = "none",
+		.help = "flaw"},
 	PARAM_END,
 };
 
 struct server {
 	transaction_id log[ENTRIES_MAX];
 	uint32_t n_written, n_applied;
+	uint32_t leader;
+	struct node_list voters, next_voters; /* empty: all validators */
 };
 
 static uint64_t n_ticks, n_runs; /* they outlast a run */
@@ -122,7 +138,41 @@ static uint64_t view(void *state)
 
 static uint32_t leader(void *state)
 {
-	return 0;
+	return ((const struct server *)state)->leader;
+}
+
+/* A transfer changes only the leader that validator 0 names. A change of members takes effect at its next tick. */
+static bool step(void *state, enum protocol_step which, const struct protocol_step_argument *argument)
+{
+	struct server *server = state;
+	if (glue_node()->id != 0) {
+		return false;
+	}
+	node_log(glue_node(), "the hook takes a step");
+	if (which == STEP_TRANSFER) {
+		server->leader = argument->to;
+	} else {
+		assert(settings()->flaw != FLAW_ALONE || argument->members.n > 1);
+		server->next_voters = argument->members;
+	}
+	return true;
+}
+
+static void tick(void *state)
+{
+	struct server *server = state;
+	server->voters = server->next_voters;
+	tell_others(server);
+}
+
+static enum protocol_part part(void *state, uint32_t validator)
+{
+	const struct node_list *voters = &((const struct server *)state)->voters;
+	bool votes = voters->n == 0;
+	for (size_t i = 0; i < voters->n; i++) {
+		votes |= voters->nodes[i] == validator;
+	}
+	return votes ? PART_VOTER : PART_LEARNER;
 }
 
 static uint32_t no_faults(const void *given, uint32_t n_validators)
@@ -149,4 +199,27 @@ static const struct protocol glued = {
 	.reply_quorum = glue_one_reply,
 };
 
-SYNOD_MODULE(.name = "glued", .protocols = {&glued});
+static void start_stepped(struct node *node)
+{
+	struct glue *glue = arena_new(node_arena(node), struct glue);
+	const int flaw = ((const struct settings *)node->settings)->flaw;
+	*glue = (struct glue){sizeof(struct server), start, receive, request, tick, view, leader};
+	glue->step = flaw == FLAW_NO_STEP ? NULL : step;
+	glue->part = flaw == FLAW_NO_PART ? NULL : part;
+	glue_start(node, glue);
+}
+
+static const struct protocol stepped = {
+	.plugin = {PLUGIN("stepped", params, struct settings), .summary = "the same, with steps"},
+	GLUE_PROTOCOL(start_stepped, "log", "snapshot"),
+	GLUE_STEPS(1 << STEP_TRANSFER | 1 << STEP_CHANGE_MEMBERSHIP),
+	GLUE_VOTERS,
+	.leader_based = true,
+	.client = CLIENT_COORDINATOR,
+	.quorum = glue_majority,
+	.faulty_most = no_faults,
+	.faulty_rule = "f = 0",
+	.reply_quorum = glue_one_reply,
+};
+
+SYNOD_MODULE(.name = "glued", .protocols = {&glued, &stepped});

@@ -9,6 +9,10 @@
 #define CRASH "--set 'faults=[{kind: crash, nodes: [0], from: 70 ms, until: 90 ms}]' "
 #define DISK(fault, from) \
 	"--set 'faults=[{kind: crash, nodes: [0], from: " from ", until: 90 ms}, {kind: disk, nodes: [0], " fault "}]' "
+#define STEPPED "--set protocol.kind=stepped --set validators=5 "
+#define FAULTS(list) "--set 'faults=[" list "]' "
+#define TRANSFER "{kind: step, action: transfer, node: [0], to: 1, at: 20 ms}"
+#define CHANGE "{kind: step, action: change-membership, node: [0], members: [0, 1, 2], at: 1 ms}"
 
 static int prepare(void **state)
 {
@@ -92,6 +96,45 @@ TEST(a_finding_that_does_not_repeat_says_so)
 		"This run does not repeat");
 	expect("grep -c 'shows it again' said", 1, "0\n");
 	expect("ls rare/execution.yaml", 0, NULL);
+}
+
+TEST(a_step_reaches_the_hook)
+{
+	expect(TRACE STEPPED FAULTS(TRANSFER) "| grep 'v0 .*the hook takes a step'", 0, " 20.000000 ");
+	expect(TRACE STEPPED FAULTS(TRANSFER) "| grep 'v0 .*led by v1'", 0, " 20.000000 ");
+	expect(TRACE STEPPED FAULTS(TRANSFER) "| grep -c 'transfer now'", 1, "0\n");
+	expect(TRACE STEPPED FAULTS("{kind: step, action: transfer, node: [2], at: 20 ms}"), 0, "can't transfer now");
+}
+
+TEST(the_search_changes_the_members)
+{
+	expect(EXPLORE STEPPED "--set protocol.flaw=alone -o alone", 1, "breaks execution");
+	expect("cat alone/execution.yaml", 0, "change-membership");
+}
+
+TEST(a_missing_hook_is_named)
+{
+	expect(RUN FAULTS(TRANSFER), 2, "does not offer this action: handle it in the hook `step` of `struct glue`");
+	expect(RUN FAULTS(CHANGE) "2>&1 | grep -c 'faults.0'", 0, "1\n");
+	expect(RUN STEPPED FAULTS("{kind: step, action: campaign, node: [0], at: 1 ms}"), 2, "name it in GLUE_STEPS");
+	expect(RUN FAULTS("{kind: step, action: restart, node: [1], at: 1 ms}"), 0, "completed");
+	expect(RUN STEPPED FAULTS(TRANSFER) "--set protocol.flaw=no-step", 1, "needs the hook `step`");
+	expect(RUN STEPPED "--set protocol.flaw=no-part", 1, "needs the hook `part`");
+}
+
+/* Of five validators, 0, 1 and 2 remain voters. */
+TEST(a_majority_of_the_voters_is_a_quorum)
+{
+	expect(RUN STEPPED FAULTS("{kind: crash, nodes: [2, 3, 4], from: 30 ms}"), 0, "only 2 of 5 validators are live");
+	/* The transfer follows the change, so only the hook `part` knows the voters. */
+	expect(RUN STEPPED
+		"--set protocol.tick=5ms " FAULTS(CHANGE ", " TRANSFER ", {kind: crash, nodes: [2, 3, 4], from: 30 ms}"),
+		0, "completed");
+	expect(RUN STEPPED "--set protocol.tick=5ms " FAULTS(CHANGE ", {kind: crash, nodes: [1, 2, 3], from: 30 ms}"), 0,
+		"no quorum of members");
+	/* The change is still under way. */
+	expect(RUN STEPPED "--set protocol.tick=1s " FAULTS(CHANGE ", {kind: crash, nodes: [2, 3, 4], from: 2 ms}"), 0,
+		"completed");
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);

@@ -41,6 +41,8 @@ const char *protocol_broken_invariant(const struct protocol *protocol, const str
 /* Whether the protocol is a script in Lua, and whether that script requires the library `graph`. */
 bool protocol_is_script(const struct protocol *protocol);
 bool protocol_is_script_on_graph(const struct protocol *protocol);
+/* Whether the protocol is a module around a library (synod/glue.h). */
+bool protocol_is_glue(const struct protocol *protocol);
 
 /* Whether replicas converge to one state instead of agreeing on a log (lab/convergence.h). */
 bool protocol_converges(const struct plugin_value *protocol);
