@@ -318,6 +318,14 @@ class Outputs:
         assert order[0] == np.inf or order[1:] == sorted(order[1:], reverse=True), text
         self.caption("rankings", text, runs)
 
+    def extreme_runs(self, text: str, key: tuple, cell: Cell) -> None:
+        """A mean names the runs with its lowest and highest value, unless all are equal."""
+        runs = self.runs[(self.runs[self.keys] == list(key)).all(axis=1)]
+        values = runs.set_index("run").value.dropna()
+        named = [values[int(run)] for run in re.findall(r"[↓↑]#(\d+)", text)]
+        if named or (cell.counts["values"] > 0 and not means.is_constant(values.to_numpy())):
+            agree("extreme runs in report", named, [values.min(), values.max()])
+
     def report(self) -> None:
         if self.kpi not in HEADINGS or self.sweep.other == DELAY:
             return
@@ -331,7 +339,8 @@ class Outputs:
                     if heading == "runs":
                         agree_in_counts("report", row[i], self.point(*row[:3]).counts)
                     else:
-                        agree_in_words("report", row[i], self.point(*row[:3]), scale_of(heading))
+                        agree_in_words("report", row[i].partition("↓")[0], self.point(*row[:3]), scale_of(heading))
+                        self.extreme_runs(row[i], (row[0], int(row[1]), row[2]), self.point(*row[:3]))
 
     def figure(self, kind: str, *options: str,
                synod: Program | None = None) -> tuple[str, list[tuple[str, list[list[float]]]]]:
