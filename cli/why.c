@@ -44,10 +44,10 @@ static bool explain_worst(const struct value_story *value, long long run)
 			run);
 		return false;
 	}
-	const char *largest = value->is_corrupted ? "has the largest error of the corrupted items"
-											  : "has the largest error";
+	const char *largest = value->rank.is_corrupted ? "has the largest error of the corrupted items"
+												   : "has the largest error";
 	printf("item %lld %s; `--item %lld` also shows its latency\n\n%s", value->item,
-		value->has_truth ? largest : "is farthest from the honest senders", value->item, value->text);
+		value->rank.has_truth ? largest : "is farthest from the honest senders", value->item, value->text);
 	return true;
 }
 

@@ -2,6 +2,13 @@
 #include "program.h"
 
 #define CHECK "python3 $SOURCE/tests/cli/trace_page.py"
+#define CHROMIUM \
+	"chromium --headless=new $([ $(id -u) = 0 ] && echo --no-sandbox) --disable-gpu --disable-background-networking " \
+	"--disable-component-update --disable-sync --no-first-run --user-data-dir=$PWD/profile "
+/* Reads a page, and prints the items in its list of decisions. */
+#define DECIDED \
+	"python3 -c 'import json, re, sys; run = json.loads(re.search(\"(?s)id=.data.>(.*?)</script>\", sys.stdin.read())[1]); " \
+	"print([it[0] for it in run[\"decisions\"]])'"
 
 /* More events than a page holds; the first primary crashes in the middle. The title tries to become markup. */
 static const char scenario[] =
@@ -70,13 +77,101 @@ TEST(a_page_can_be_used)
 	}
 	expect(
 		"$SYNOD trace s.yaml -o s.html && (cat s.html; echo '<script>'; cat $SOURCE/tests/cli/trace_page.js; echo '</script>') "
-		">m.html; test $(id -u) = 0 && root=--no-sandbox; for width in 390 1200; do "
-		"chromium --headless=new $root --disable-gpu --disable-background-networking --disable-component-update "
-		"--disable-sync --no-first-run --virtual-time-budget=20000 --enable-logging=stderr --user-data-dir=$PWD/profile "
+		">m.html; for width in 390 1200; do " CHROMIUM "--virtual-time-budget=20000 --enable-logging=stderr "
 		"--window-size=$width,800 --dump-dom file://$PWD/m.html 2>log.txt >dom.html; "
 		"grep -q '<title>no mistakes' dom.html || { grep '<title>' dom.html; exit 1; }; grep CONSOLE log.txt && exit 1; done; "
 		"echo used",
 		0, "used");
+}
+
+/* Opens the page of a trace in a browser, and compares the value of a function of trace_displays.js with `wanted`. */
+static void expect_display(const char *arguments, const char *call, const char *wanted)
+{
+	if (system("command -v chromium >/dev/null") != 0) {
+		skip_without("chromium");
+	}
+	char command[1500];
+	snprintf(command, sizeof(command),
+		"$SYNOD trace %s -o d.html && (cat d.html; echo '<script>'; cat $SOURCE/tests/cli/trace_displays.js; "
+		"echo \"document.title = 'result: ' + %s;</script>\") >m.html && " CHROMIUM
+		"--window-size=390,800 --dump-dom file://$PWD/m.html 2>log.txt | grep -m 1 '<title>'",
+		arguments, call);
+	expect(command, 0, wanted);
+}
+
+/* Two attackers exceed PBFT's bound. Equal delays put the steps of many validators at the same instant. Durability is
+ * checked at the end of the run. */
+TEST(a_violation_leads_to_its_message_and_is_no_election)
+{
+	write_file("v.yaml",
+		"validators: 4\nprotocol: pbft\nnetwork: {latency: 10 ms}\nworkload: requests\nstop: {items: 3, time: 100 ms}\n"
+		"attacks: [{kind: equivocate, nodes: [0, 1]}]\n");
+	expect_display("v.yaml --from '1 ms'", "violations()", "result: each leads to commit,the end; 0 black pixels<");
+}
+
+/* The gateways of `readings` repeat their requests during the election. */
+TEST(repeated_requests_are_no_timeouts_of_the_protocol)
+{
+	write_file("r.yaml",
+		"validators: 5\nprotocol: raft\nnetwork: {latency: 5 ms}\nworkload: {kind: readings, client_timeout: 50 ms}\n"
+		"stop: {items: 3}\nfaults: [{kind: crash, nodes: [0], from: 1 ms}]\n");
+	expect_display("r.yaml", "timeouts($($SYNOD trace r.yaml | grep -c 'timer  *election timeout'))",
+		"result: 0 wrong timeouts, and some repeated requests<");
+}
+
+/* Jolteon changes its view with each block. The text has the view of each validator at each of its events. */
+TEST(a_view_is_right_or_unknown)
+{
+	write_file("j.yaml",
+		"validators: 4\nprotocol: jolteon\nnetwork: {latency: {kind: normal, mean: 10 ms, sd: 2 ms}}\n"
+		"workload: requests\nstop: {items: 500}\n");
+	const char *call =
+		"views_at([$($SYNOD trace j.yaml | awk '$2 == \"v2\" && $1 != at { if (at) print \"[\" at \",\" view "
+		"\"],\" } $2 == \"v2\" { at = $1; view = $3 }')])";
+	expect_display("j.yaml", call, "result: right, unknown<");
+	expect_display("j.yaml --kind proposed", call, "result: right, unknown<");
+}
+
+/* The table has 30 items. An attacker adds 3,000 to the mean of three reports, so item i has the error 3,000 + i.
+ * It arrives after (i + 1) * 100 ms. */
+static void write_decisions(void)
+{
+	expect(
+		"(echo 'a,<b>b</b>,</script>,truth'; seq 0 29 | awk '{ print 100 + $1 \",\" 100 + $1 \",\" 100 + $1 \",100\" }') "
+		">d.csv",
+		0, NULL);
+	write_file("d.yaml",
+		"protocol: raft\nnetwork: {latency: 1 ms}\nworkload: {kind: readings, data: d.csv, sources: [a, '<b>b</b>', '</script>'], quorum: n, arrivals: "
+		"{kind: regular, rate: 10 /s}}\naggregator: mean\nattacks: [{kind: targeted, offset: 9000, nodes: [1]}]\n"
+		"sweep: {scorer: [none]}\n");
+}
+
+TEST(the_worst_decisions_have_the_words_of_why)
+{
+	write_decisions();
+	expect(
+		"$SYNOD why d.yaml --item 27 | sed '1,/^the reports of/d; /^note on/,$d' | tr -d ' \\n' | od -An -v -tx1 | tr -d ' \\n' >why.hex",
+		0, NULL);
+	expect_display("d.yaml", "decision(2, '$(cat why.hex)')",
+		"result: 20 from item 29: corrupted to item 10: corrupted; as why; no markup; fits; scorer: none<");
+}
+
+TEST(a_page_has_the_decisions_of_its_time)
+{
+	write_decisions();
+	expect("$SYNOD trace d.yaml --from '450 ms' --until '750 ms' -f html | " DECIDED, 0, "[6, 5, 4]");
+	expect("$SYNOD trace d.yaml --set workload.min_reports=3 --set 'faults=[{kind: crash, nodes: [2], from: 250 ms}]' "
+		   "--set workload.deadline=50ms --set stop.items=4 -f html | " DECIDED,
+		0, "[1, 0, 2, 3]");
+}
+
+TEST(the_texts_of_many_senders_are_cut)
+{
+	write_file("c.yaml",
+		"validators: 4\nprotocol: central\nstop: {items: 2}\naggregator: mean\nattacks: [{kind: sign-flip, count: 1}]\n"
+		"workload: {kind: fltrain, data: synthetic, features: 2, classes: 2, rows: 8000, population: 4000, cohort: 4000}\n");
+	expect("$SYNOD trace c.yaml --kind verdict -o c.html && test $(wc -c <c.html) -lt 250000 && cat c.html", 0,
+		"(`synod why` lists the other senders.)\\u000a\\u000aEach update");
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);
