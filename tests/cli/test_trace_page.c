@@ -33,7 +33,7 @@ TEST(a_page_has_the_lines_of_the_text)
 {
 	expect("$SYNOD trace trace-view-change.yaml -o v.html && $SYNOD trace trace-view-change.yaml >v.txt && " CHECK
 		   " v.html v.txt",
-		0, "161 of 161 events, 2 moments, 1 items");
+		0, "168 of 168 events, 2 moments, 1 items");
 	expect("$SYNOD trace s.yaml -o s.html && $SYNOD trace s.yaml >s.txt && " CHECK " s.html s.txt", 0, "of ");
 	expect("$SYNOD trace s.yaml --format html | cmp - s.html", 0, NULL);
 }
