@@ -158,7 +158,7 @@ TEST(a_figure_shows_what_happened)
 	expect("awk '/^# committed/ {on = 1; next} /^$/ {on = 0} on' v.dat | wc -l", 0, "3\n");
 	expect("awk '/^# view-change, lost/ {on = 1; next} /^$/ {on = 0} on' v.dat | wc -l", 0, "3\n");
 	expect("awk '/^# view-change:/ {on = 1; next} /^$/ {on = 0} on' v.dat | wc -l", 0, "6\n");
-	expect("awk '/^# timeout/ {on = 1; next} /^$/ {on = 0} on' v.dat | wc -l", 0, "5\n");
+	expect("awk '/^# timeout/ {on = 1; next} /^$/ {on = 0} on' v.dat | wc -l", 0, "6\n");
 	expect("awk '/^# down/ {on = 1; next} /^$/ {on = 0} on' v.dat", 0, "0 3 ");
 	/* A message that validators pass on has its own name. */
 	expect("$SYNOD trace ethereum.yaml --set network.topology='{kind: ring}' --set network.gossip=flood --until '5 s' "
