@@ -34,8 +34,8 @@ for group in ["law", "measure", "compare", "write", "package"]:
     assert set(re.findall(r"^([a-z][a-z-]*)\)$", script, re.M)) <= names, group
 for line in (root / "tests/laws/laws.txt").read_text().splitlines():
     assert line.startswith("#") or all((root / path).exists() for path in line.split("|")[1].split()), line
-assert laws_for("protocols/raft/election.c") == ["pairs", "invariance", "soak", "recovery", "windows", "tolerance",
-                                                 "copies", "membership"]
+assert laws_for("protocols/raft/election.c") == ["pairs", "invariance", "soak", "recovery", "repair", "windows",
+                                                 "tolerance", "copies", "membership"]
 assert laws_for() == []
 assert "tolerance" in laws_for("protocols/part_size.h")
 assert laws_for("tests/laws/test_why.py", "tests/laws/steps.h") == ["invariance", "why"]
