@@ -2,13 +2,14 @@
 from __future__ import annotations
 
 import copy
-import warnings
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 import numpy
 import torch
 from torch.utils import data as loading
+
+from .program import without_warnings
 
 LABEL_KEYS = ("label", "labels", "target", "y")
 WHOLE_SAMPLERS = (loading.SequentialSampler, loading.RandomSampler)
@@ -70,8 +71,7 @@ def dataset_of(x: Any, y: Any) -> Any:
     if not torch.is_tensor(x) and min(x.strides) < 0:
         x = x.copy()
     y = y.astype("i8" if y.dtype.kind == "u" else y.dtype)
-    with warnings.catch_warnings():
-        warnings.simplefilter("ignore")
+    with without_warnings():
         return loading.TensorDataset(torch.as_tensor(x), torch.as_tensor(y))
 
 

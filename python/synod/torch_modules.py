@@ -7,7 +7,6 @@ import logging
 import operator
 import random
 import types
-import warnings
 from collections.abc import Iterator
 from typing import Any
 
@@ -16,6 +15,7 @@ import torch
 from torch.nn.utils.parametrizations import _SpectralNorm
 from torch.nn.utils.spectral_norm import SpectralNorm
 
+from .program import without_warnings
 from .unpacking import seed_generators
 
 STATISTICS = ("running_mean", "running_var")
@@ -31,8 +31,7 @@ def on_trial() -> Iterator[None]:
     states = random.getstate(), numpy.random.get_state(), torch.get_rng_state()
     seed_generators(0)
     try:
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore")
+        with without_warnings():
             yield
     finally:
         random.setstate(states[0])

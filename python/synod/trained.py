@@ -10,7 +10,7 @@ import shlex
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from .program import RESULT_FOLDERS, Error, note, quietly, scratch_name
+from .program import RESULT_FOLDERS, Error, note, one_thread, quietly, scratch_name
 
 if TYPE_CHECKING:
     from .result import Result
@@ -163,7 +163,7 @@ def module_with(arrays: dict[str, Any], source: Any) -> Any:
     module = source
     if isinstance(source, Path):
         code = code_in(str(source))
-        with code.importing(), on_trial():
+        with one_thread(), code.importing(), on_trial():
             module = code.fresh()["module"]
     load(module, arrays["weights"], arrays.get("state", ()))
     return module.eval()
