@@ -7,6 +7,7 @@
 #include "base/kernels.h"
 #include "sim/real.h"
 #include "workloads/outside.h"
+#include "workloads/rule_program.h"
 
 #include <math.h>
 #include <string.h>
@@ -33,7 +34,9 @@ static bool decide(const void *context, uint32_t by, const uint32_t *speakers, c
 		.round = training->version->number,
 		.stakes = training->shared->stakes,
 		.context = &rule_context};
+	const enum rule_call_purpose former = rule_programs_call_for(RULE_PROBE);
 	const bool steps = fltrain_try(training->shared, training->version, &given, out, accepted);
+	rule_programs_call_for(former);
 	arena_finish(&scratch);
 	return steps;
 }
