@@ -254,3 +254,5 @@ scenario: {seed: 1, replications.max: 1, replications.min: 10, replications.unti
   auto, costs.gas_price: 20 gwei, costs.cpu: 0, costs.traffic: 0, attacks: [], faults: [], skip_unfit: off, compress:
   off, series.window: 1 s, kpi.within: 1 s, warmup: 0 s, rare.runs: 100, rare.levels: auto, rare.by: leader_changes,
   liveness_bound: auto, checkers: on, liveness_after: off}
+# Version 0.1 had no such scorer. An empty line gives it the defaults that keep older results.
+scorer external: {}
