@@ -77,7 +77,8 @@ def try_case(case):
     study = Study(scenario, files)
     kpi = rng.choice(KPIS)
     table = study.call("show", "s.h5", "--summary", "--long", "--kpi", "messages").splitlines()
-    rows = [next(line for line in table if line.startswith(name)) for name in ("whole", "omits")]
+    common = table[2]  # the only row, if both methods have the same numbers
+    rows = [next((line for line in table if line.startswith(name)), common) for name in ("whole", "omits")]
     named = [bool(OMITTED.search(row)) for row in rows]
     is_doubtful = ["long wait" in row for row in rows]
     stats = "stats", "s.h5", "--kpi", kpi, "--by", "case"
@@ -116,6 +117,6 @@ def try_case(case):
 
 
 if __name__ == "__main__":
-    counts = sum(map(try_case, cases(140)), Counter())
+    counts = sum([try_case(case) for case in cases(140)], Counter())
     print(f"{counts['faults']} outputs of {len(cases(140))} cases disagree with the table.", dict(counts))
     sys.exit(int(counts["faults"] > 0 or counts["untroubled"] == 0 or counts["searches with a caveat"] == 0))
