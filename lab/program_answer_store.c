@@ -1,5 +1,6 @@
 #include "program_answer_store.h"
 
+#include "attacks/attack.h"
 #include "base/memory.h"
 #include "environment.h"
 #include "lab/kept_answers.h"
@@ -204,10 +205,23 @@ static bool find(void *context, int64_t number, uint64_t asked, struct process_m
 	return true;
 }
 
+static sim_time attacks_end_ns(const struct plugin_list *attacks)
+{
+	sim_time end_ns = 0;
+	for (size_t i = 0; i < attacks->n; i++) {
+		const struct attack_common *common = attacks->values[i].settings;
+		if (attack_on_predictions((const void *)attacks->values[i].plugin) && common->until_ns > end_ns) {
+			end_ns = common->until_ns;
+		}
+	}
+	return end_ns;
+}
+
 struct program *program_of_run(struct lab *lab)
 {
 	static _Thread_local int64_t n_questions; /* a thread has one run at a time */
-	const struct program_host host = {lab, failed, answered, kept.used ? find : NULL, remark, &n_questions, lab->seed};
+	const struct program_host host = {lab, failed, answered, kept.used ? find : NULL, remark, &n_questions, lab->seed,
+		attacks_end_ns(&lab->scenario->attacks)};
 	n_questions = 0;
 	rule_programs_begin(&host);
 	return program_create(&host);
