@@ -19,6 +19,7 @@
 /* The means of a part by the key's numbers, and the line through at least three of them. */
 struct line {
 	size_t part, n;
+	size_t first, end;  /* of its groups */
 	size_t n_cut_short; /* values of the key at which answers or events never came */
 	double unanswered;  /* the largest share of items at one of them */
 	bool logarithmic;
@@ -128,6 +129,7 @@ static void add_line(const struct kpi_data *data, const struct line *line, struc
 		static const char *const laws[] = {"fits", "untested", "rejected"};
 		grid_text(parts, CELL_WORDS, NAMED("power law", "power_law"), laws[line->law]);
 	}
+	grid_group_troubles(parts, "troubles", &data->grouping.groups[line->first], line->end - line->first);
 }
 
 static void print_words(const struct kpi_data *data, const struct line *line, struct slope_test test, FILE *out)
@@ -226,7 +228,7 @@ static bool read_numbers(const struct kpi_data *data, bool logarithmic, double *
 static struct line fit_part(const struct kpi_data *data, const double *numbers, bool logarithmic, size_t *at)
 {
 	const struct grouping *grouping = &data->grouping;
-	struct line line = {.part = grouping->groups[*at].part, .logarithmic = logarithmic};
+	struct line line = {.part = grouping->groups[*at].part, .first = *at, .logarithmic = logarithmic};
 	double *x = memory_zeroed(2 * grouping->n_levels, sizeof(*x)), *y = x + grouping->n_levels;
 	struct power_point *points = memory_zeroed(grouping->n_levels, sizeof(*points));
 	for (; *at < grouping->n && grouping->groups[*at].part == line.part; ++*at) {
@@ -239,6 +241,7 @@ static struct line fit_part(const struct kpi_data *data, const double *numbers, 
 			y[line.n++] = mean.mean;
 		}
 	}
+	line.end = *at;
 	gsl_sort2(x, 1, y, 1, line.n); /* zipped numbers have any order, and may repeat */
 	line.n = line.n > 0 && x[0] == x[line.n - 1] ? 1 : line.n;
 	if (line.n >= 3) {

@@ -21,6 +21,8 @@ void print_title(const struct kpi_data *data, const char *what, FILE *out);
 void grid_print_kpi(struct grid *grid, const struct kpi_data *data, const char *rest, FILE *out);
 /* Adds a column for programs with the words that explain a figure's marks: "were unsafe; halted", or "". */
 void grid_troubles(struct grid *rows, const char *name, const struct pivot_cell *cell);
+/* The same for the cells of n groups together. */
+void grid_group_troubles(struct grid *rows, const char *name, const struct group *groups, size_t n);
 /* Prints these parts of the pivot's caveats. Readers of a paper see them below the table. */
 void print_caveats(const struct kpi_data *data, const struct pivot *pivot, unsigned parts, FILE *out);
 /* The settings that a part has in common, as a heading; nothing if there is one part. */

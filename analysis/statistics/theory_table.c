@@ -109,6 +109,7 @@ void theory_print(const struct kpi_data *data, FILE *out)
 		 cell++) {
 		const struct off off = off_by(cell, theories.of_row[cell->row]);
 		add_row(&beside, cell->row, &off, theories.of_row[cell->row]);
+		grid_troubles(&beside.rows, "troubles", cell);
 	}
 	if (request->format == COMPARE_JSON) {
 		struct json json = {out, false};
