@@ -9,6 +9,7 @@
 
 #define TEXTS_BYTES 150000 /* of all texts in a page */
 #define ROUNDS_MAX 5       /* fewer than of items, since the text of a round reads all updates several times */
+#define NO_VALUE (-1)      /* the error of an item without a value, which thus comes last */
 
 static bool is_training(const struct scenario *scenario)
 {
@@ -48,10 +49,10 @@ void worst_decisions_hear(void *context, const struct told_decision *told)
 	if (decisions->n == room) {
 		story.item = last->item;
 		story.rank = last->rank;
-	} else if (told->aggregate == NULL) { /* an item without a value comes last */
+	} else if (told->aggregate == NULL) {
 		story.item = told->item;
 		story.seeks_worst = false;
-		story.rank.error = -1;
+		story.rank.error = NO_VALUE;
 	}
 	value_story_hear(&story, told);
 	if (story.text == NULL) {
@@ -82,6 +83,7 @@ void worst_decisions_print(const struct worst_decisions *decisions, struct json 
 		json_whole(json, NULL, decisions->worst[i].at_ns);
 		json_whole(json, NULL, story->rank.is_corrupted);
 		json_text(json, NULL, story->text);
+		json_whole(json, NULL, story->rank.error == NO_VALUE);
 		json_end(json, ']');
 	}
 	json_end(json, ']');

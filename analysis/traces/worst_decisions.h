@@ -21,7 +21,7 @@ struct worst_decisions {
 bool worst_decisions_are_listed(const struct scenario *scenario);
 /* The function of a decision_listener. */
 void worst_decisions_hear(void *context, const struct told_decision *told);
-/* Adds the member "decisions": [[item, time, corrupted, text], ...]. */
+/* Adds the member "decisions": [[item, time, corrupted, text, without a value], ...]. */
 void worst_decisions_print(const struct worst_decisions *decisions, struct json *json);
 void worst_decisions_finish(struct worst_decisions *decisions);
 

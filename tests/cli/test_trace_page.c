@@ -130,6 +130,7 @@ TEST(a_view_is_right_or_unknown)
 		"\"],\" } $2 == \"v2\" { at = $1; view = $3 }')])";
 	expect_display("j.yaml", call, "result: right, unknown<");
 	expect_display("j.yaml --kind proposed", call, "result: right, unknown<");
+	expect_display("j.yaml", "before_cut()", "result: names the options<");
 }
 
 /* The table has 30 items. An attacker adds 3,000 to the mean of three reports, so item i has the error 3,000 + i.
@@ -163,6 +164,15 @@ TEST(a_page_has_the_decisions_of_its_time)
 	expect("$SYNOD trace d.yaml --set workload.min_reports=3 --set 'faults=[{kind: crash, nodes: [2], from: 250 ms}]' "
 		   "--set workload.deadline=50ms --set stop.items=4 -f html | " DECIDED,
 		0, "[1, 0, 2, 3]");
+}
+
+TEST(an_item_without_a_value_is_not_called_decided)
+{
+	write_file("e.yaml",
+		"validators: 3\nprotocol: central\nworkload: {kind: dimweight, quorum: n, min_reports: n, deadline: 50 ms}\n"
+		"stop: {items: 1}\nfaults: [{kind: crash, nodes: [2]}]\n");
+	expect_display("e.yaml", "names_of_decision(0)",
+		"result: item 0: no value; Item 0 closed without a value; number 1 is a step<");
 }
 
 TEST(the_texts_of_many_senders_are_cut)

@@ -1,5 +1,5 @@
 /* Functions that test_trace_page.c calls in a page of `synod trace`. Each describes what the page shows. */
-/* global element, events, moments, mark_of, state_of */
+/* global choose, cuts, element, events, moments, mark_of, state_of */
 
 function select(id, option) {
 	element(id).value = option.value;
@@ -60,4 +60,19 @@ function decision(position, why) {
 	].join('; ');
 }
 
-Object.assign(window, {violations, timeouts, views_at, decision});
+/* The entry and the heading of a decision, and whether the first step of its path is the first numbered line. */
+function names_of_decision(position) {
+	const option = options_of('decisions')[position];
+	select('decisions', option);
+	const first = [...element('steps').children].find(line => getComputedStyle(line).display === 'list-item');
+	const heading = element('decision').firstChild.textContent.replace(/ at .*/, '');
+	return `${option.text}; ${heading}; number 1 is a ${first.className || 'step'}`;
+}
+
+/* Explains the last event before the first missing ones. */
+function before_cut() {
+	choose(cuts[0].before - 1);
+	return element('steps').textContent.includes('add --from') ? 'names the options' : 'silent';
+}
+
+Object.assign(window, {violations, timeouts, views_at, decision, names_of_decision, before_cut});
