@@ -40,7 +40,9 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 		}
 		return fault_refuse("action", param, error, "`%s` is not supported by this protocol, which supports only %s%s",
 			action_names[step->action], known,
-			step->action == STEP_CHANGE_MEMBERSHIP ? ": add `membership: steps`" : "");
+			step->action == STEP_CHANGE_MEMBERSHIP
+				? ": add `membership: steps`, unless the protocol is an external program"
+				: "");
 	}
 	if (step->to >= (int64_t)shape->n_validators) {
 		return fault_refuse("to", param, error, "must be a validator's number, 0 to %u, got %lld",
