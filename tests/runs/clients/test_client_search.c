@@ -109,6 +109,21 @@ TEST(busy_validators_recover_from_an_outage)
 	}
 }
 
+/* Paused validators resume with long queues, so the first answers are rare. Clients that took these for a recovery would
+ * send several times the load. The bound is that of the law of recovery. */
+TEST(a_rare_answer_does_not_release_the_backlog)
+{
+	static const char *const protocols[] = {"mysticeti", "bullshark"};
+	for (size_t i = 0; i < sizeof(protocols) / sizeof(protocols[0]); i++) {
+		assert_run(
+			run_text("validators: 4\nprotocol: %s\nnetwork: {latency: 10 ms}\nnode: {receive: 8 ms}\n"
+					 "workload: {kind: requests, clients: 4, arrivals: 180 /s}\nstop: {items: 6000, time: 100 s}\n"
+					 "faults: [{kind: pause, nodes: [0, 1], from: 1 s, lasts: 8 s}]\n",
+				protocols[i]),
+			"completed", "unanswered = 0, latency_max_s < 29");
+	}
+}
+
 /* In 20 s, the backoff alone would send each of the 50 requests six times to each of four validators. The client begins to probe
  * at its second timeout, once a second. A request to the coordinator gains nothing from a repetition, as one to all does. */
 TEST(a_client_probes_before_its_first_answer)
