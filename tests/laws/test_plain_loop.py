@@ -119,10 +119,16 @@ def outcome(case):
     text += HOMES[home].format(*arguments) + "\n"
     names = defined(case, text, draw.random() < 0.3)
     keys = {"threshold": 0.1} if role == "scorer" else {"order": "sender"}
-    result = synod.run({**scenario, role: synod.rule(names["rule"], **keys)}, jobs=1)
+    try:
+        result = synod.run({**scenario, role: synod.rule(names["rule"], **keys)}, jobs=1)
+    except synod.Error as error:
+        print(f"case {case} FAILS: {str(error).splitlines()[0]}")
+        return "FAILS"
     state, calls = {}, list(recorded_calls(result, role, hidden == "rewards", protocol != "none"))
     assert len(calls) >= 2
-    is_equal = all([numpy.allclose(names["step"](state, x, senders), found, 1e-5, 1e-7) for x, senders, found in calls])
+    pairs = [(names["step"](state, x, senders), found) for x, senders, found in calls]
+    is_equal = all(numpy.shape(own) == numpy.shape(found) and numpy.allclose(own, found, 1e-5, 1e-7)
+                   for own, found in pairs)
     has_note = "`context.memory`" in str([one for one in result.notes if "`shift` is unreliable" not in one])
     if is_orderly:
         verdict = "FAILS" if not is_equal else "FAILS with a false note" if has_note else "equal"
