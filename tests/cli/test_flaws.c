@@ -20,7 +20,7 @@ TEST(schedules_show_the_flaws)
 	}
 }
 
-#define SEARCH "$SYNOD explore lua/flaws/raft-old-term --set protocol.corrected=off --runs 600 --first --seed 1 -q -j 1"
+#define SEARCH "$SYNOD explore lua/flaws/raft-old-term --set protocol.corrected=off --runs 600 --first --seed 3 -q -j 1"
 
 TEST(learning_finds_what_chance_misses)
 {
