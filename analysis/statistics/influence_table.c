@@ -7,11 +7,26 @@
 #include "study_sentences.h"
 #include "table_parts.h"
 
+#include <string.h>
+
 static void add_share(struct grid *rows, struct cell_names names, double share)
 {
 	char text[32];
 	snprintf(text, sizeof(text), "%.1f %%", 100 * share);
 	cell_show(grid_number(rows, CELL_NUMBER, names, share), text);
+}
+
+/* The limits of a search are no runs, and their own table has their troubles. */
+static void add_troubles(const struct grouping *grouping, size_t part, struct grid *rows)
+{
+	if (strcmp(grouping->pivot.column->name, LIMIT_KPI) == 0) {
+		return;
+	}
+	size_t first = 0;
+	while (grouping->groups[first].part != part) {
+		first++;
+	}
+	grid_group_troubles(rows, "troubles", &grouping->groups[first], grouping_part_size(grouping, first));
 }
 
 static void add_keys(const struct influence *influence, size_t part, const char *name, struct grid *rows)
@@ -33,6 +48,7 @@ static void add_keys(const struct influence *influence, size_t part, const char 
 		grid_text(rows, CELL_WORDS, NAMED("trend", "trend", "trend"), factor->ascends ? trends[index->trend] : "");
 		grid_number(rows, CELL_COUNT, NAMED(NULL, "points", "points"), (double)ranking->n_points);
 		add_share(rows, NAMED(NULL, "unexplained", "unexplained"), ranking->indices.unexplained);
+		add_troubles(&influence->grouping, part, rows);
 	}
 }
 

@@ -5,6 +5,7 @@
 #include "json_writer.h"
 #include "runs/study_keys.h"
 #include "estimates.h"
+#include "table_parts.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -81,6 +82,8 @@ int steady_state_print(const struct frame *frame, bool json, FILE *latex, FILE *
 	items.run = (size_t)schema_find(items.schema, "run");
 	items.arrived = (size_t)schema_find(items.schema, "arrived_s");
 	items.decided = (size_t)schema_find(items.schema, "decided_s");
+	struct pivot points;
+	pivot_open(&points, &(struct pivot_request){frame, .keys = ALL_KEYS, .kpi = "latency_mean_s"});
 	struct grid rows = {0};
 	size_t n_rows = items.block->n_rows, n = 0;
 	double *values = memory_zeroed(2 * n_rows, sizeof(*values)), *arrived = values + n_rows;
@@ -96,10 +99,14 @@ int steady_state_print(const struct frame *frame, bool json, FILE *latex, FILE *
 			struct steady_run steady = run_of(run, values, arrived, n);
 			add_run(
 				&steady, fmax(1, strtod(frame_setting(frame, frame_row(frame, run), "workload.bundle"), NULL)), &rows);
+			grid_troubles(&rows, "troubles", &points.cells[points.of_row[frame_row(frame, run)]]);
 		}
 		n = last ? 0 : n;
 	}
 	free(values);
+	char caveats[CAVEATS_BYTES] = "";
+	pivot_caveats(&points, CAVEATS_OF_RUNS | CAVEATS_OF_VALUES, caveats, sizeof(caveats));
+	pivot_close(&points);
 	if (json) {
 		struct json document = {out, false};
 		json_begin(&document, NULL, '{');
@@ -113,5 +120,6 @@ int steady_state_print(const struct frame *frame, bool json, FILE *latex, FILE *
 		"\nleft out: items of the warm-up, found by MSER-5. Intervals: Student's t over %d batches of items. lag 1: correlation "
 		"of successive batches; p: von Neumann's test of their independence.\n",
 		BATCHES);
+	grid_print_note(caveats, latex, out);
 	return 0;
 }

@@ -154,6 +154,15 @@ TEST(ranks_the_keys_of_a_formula)
 	expect("grep -c Pale figures/influence.gp", 1, "0\n");
 }
 
+TEST(rankings_and_steady_states_name_omitted_work)
+{
+	expect_of(SMALL "sample: 12\nrecord: [decisions]\nfaults: [{kind: crash, nodes: [1, 2], from: 1 s}]\n"
+					"sweep: {network.latency: {from: 1 ms, to: 50 ms}, workload.size: {from: 10 B, to: 90 B}}\n",
+		RUN "--set stop.items=100 --set 'workload.arrivals=10 /s' -o halts.h5", 0, NULL);
+	expect("$SYNOD stats halts.h5 --kpi latency_mean_s --csv | grep -c ',.halted.$'", 0, "2\n");
+	expect("$SYNOD stats halts.h5 --steady", 0, "The latency describes only the answered items");
+}
+
 /* A request takes five delays and the batch's delay, so the limit is (102 ms - batch_delay) / 5. */
 TEST(ranks_the_keys_of_a_limit)
 {

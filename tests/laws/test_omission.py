@@ -73,7 +73,7 @@ def try_case(case):
     own, key, values = draw(rng, kind)
     files = {"picky.lua": [[PICKY]], "votes.csv": [list("abcd")] + [rng.choices([0, 1], k=4) for _ in range(40)]}
     scenario = {"seed": case, "validators": 4, "protocol": rng.choice(["raft", "pbft"]), "replications": 3,
-                "stop": {"items": 40}, **own, "zip": {"case": ["whole", "omits"], key: values}}
+                "stop": {"items": 40}, "record": ["decisions"], **own, "zip": {"case": ["whole", "omits"], key: values}}
     study = Study(scenario, files)
     kpi = rng.choice(KPIS)
     table = study.call("show", "s.h5", "--summary", "--long", "--kpi", "messages").splitlines()
@@ -90,6 +90,9 @@ def try_case(case):
     caveats = {"CSV": in_csv, "JSON": part["comparisons"][0], "Python": in_python.comparisons.iloc[0]}
     caveats = {name: [bool(row["first_troubles"]), bool(row["second_troubles"])] for name, row in caveats.items()}
     caveats["groups"] = [bool(group["troubles"]) for group in part["groups"]]
+    runs = json.loads(study.call("stats", "s.h5", "--steady", "--json"))["runs"]
+    points = {run["run"]: run["point"] for run in study.table()}
+    caveats["steady"] = [any(run["troubles"] for run in runs if points[run["run"]] == point) for point in (0, 1)]
     wanted = [a or b for a, b in zip(named, is_doubtful)]
     faults = [name for name, found in caveats.items() if found != wanted]
     for figure in "box", "cost":
