@@ -39,8 +39,9 @@ zip:
       - {kind: equivocate, nodes: same}
 caption: >-
   {validators} validators predict the weights of parcels, and decide alone (none) or by consensus, on the median unless stated.
-  Attackers add about 37 % (gradient) or evade the scorer (adaptive). They equivocate in (c) and (d). In (e), the leader and
-  three others attack, and errors over 10 % count. Points are means of {replications} runs with 95 % intervals.
+  Attackers add about 37 % (gradient) or evade the scorer (adaptive). Their predictions conflict in (c), and their proposals
+  too in (d). In (e), the leader and three others attack, and errors over 10 % count.
+  Points are means of {replications} runs with 95 % intervals.
 panels:
   - {title: Defences limit the error, kpi: mae, x: attacks.0.nodes, by: [aggregator, scorer], log: y,
      where: [protocol=raft, case=mean, case=scored mean, case=median, case=scored median]}
@@ -59,7 +60,7 @@ claims:
     margin: 1 %
     where: [case=mean, protocol=raft, protocol=pbft, "attacks.0.nodes=[0, 1, 2, 3]"]
     than: [protocol=none]
-  - says: The median with a scorer withstands four FGSM attackers better than the mean.
+  - says: The median with a scorer withstands four FGSM attackers better than the plain mean.
     that: corruption_rate lower
     where: [case=scored median, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
     than: [case=mean]
