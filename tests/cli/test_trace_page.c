@@ -166,6 +166,14 @@ TEST(a_page_has_the_decisions_of_its_time)
 		0, "[1, 0, 2, 3]");
 }
 
+TEST(a_page_names_the_time_that_it_covers)
+{
+	static const char call[] = "element('about').textContent";
+	write_decisions();
+	expect_display("d.yaml --until '750 ms'", call, "cover only the time until 750 ms.");
+	expect_display("d.yaml --from '0.5 ms'", call, "cover only the time from 0.5 ms.");
+}
+
 TEST(an_item_without_a_value_is_not_called_decided)
 {
 	write_file("e.yaml",
