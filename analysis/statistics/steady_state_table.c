@@ -47,7 +47,9 @@ static struct steady_run run_of(int64_t run, const double *values, const double 
 static void add_run(const struct steady_run *run, double bundle, struct grid *rows)
 {
 	char remark[100] = "";
-	if (run->begin == SIZE_MAX) {
+	if (run->n == 0) {
+		snprintf(remark, sizeof(remark), "no answered item is recorded");
+	} else if (run->begin == SIZE_MAX) {
 		snprintf(remark, sizeof(remark), "no steady state found: use a longer run");
 	} else if (isnan(run->means.interval.mean)) {
 		snprintf(remark, sizeof(remark), "fewer than %.0f items after the warm-up", bundle * ITEMS_MIN);
@@ -68,6 +70,34 @@ static void add_run(const struct steady_run *run, double bundle, struct grid *ro
 	grid_text(rows, CELL_WORDS, NAMED(""), remark);
 }
 
+/* Returns the runs by their rows in the frame. A run that has closed no item is among them. */
+static struct steady_run *read_runs(const struct frame *frame, const struct latencies *items)
+{
+	struct steady_run *runs = memory_zeroed(frame->n_rows, sizeof(*runs));
+	size_t n_rows = items->block->n_rows, n = 0;
+	double *values = memory_zeroed(2 * n_rows, sizeof(*values)), *arrived = values + n_rows;
+	const size_t numbers = (size_t)schema_find(frame->schema, "run");
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		runs[row] = run_of(
+			block_get(frame->runs, frame->schema, frame->row_at[row], numbers).integer, values, arrived, 0);
+	}
+	for (size_t row = 0; row < n_rows; row++) {
+		int64_t run = block_get(items->block, items->schema, row, items->run).integer;
+		double latency = real_at(items, row, items->decided) - real_at(items, row, items->arrived);
+		if (!isnan(latency)) {
+			arrived[n] = real_at(items, row, items->arrived);
+			values[n++] = latency;
+		}
+		bool last = row + 1 == n_rows || block_get(items->block, items->schema, row + 1, items->run).integer != run;
+		if (last && frame_row(frame, run) != SIZE_MAX) {
+			runs[frame_row(frame, run)] = run_of(run, values, arrived, n);
+		}
+		n = last ? 0 : n;
+	}
+	free(values);
+	return runs;
+}
+
 int steady_state_print(const struct frame *frame, bool json, FILE *latex, FILE *out, struct results_error *error)
 {
 	struct latencies items;
@@ -85,25 +115,12 @@ int steady_state_print(const struct frame *frame, bool json, FILE *latex, FILE *
 	struct pivot points;
 	pivot_open(&points, &(struct pivot_request){frame, .keys = ALL_KEYS, .kpi = "latency_mean_s"});
 	struct grid rows = {0};
-	size_t n_rows = items.block->n_rows, n = 0;
-	double *values = memory_zeroed(2 * n_rows, sizeof(*values)), *arrived = values + n_rows;
-	for (size_t row = 0; row < n_rows; row++) {
-		int64_t run = block_get(items.block, items.schema, row, items.run).integer;
-		double latency = real_at(&items, row, items.decided) - real_at(&items, row, items.arrived);
-		if (!isnan(latency)) {
-			arrived[n] = real_at(&items, row, items.arrived);
-			values[n++] = latency;
-		}
-		bool last = row + 1 == n_rows || block_get(items.block, items.schema, row + 1, items.run).integer != run;
-		if (last && frame_row(frame, run) != SIZE_MAX) {
-			struct steady_run steady = run_of(run, values, arrived, n);
-			add_run(
-				&steady, fmax(1, strtod(frame_setting(frame, frame_row(frame, run), "workload.bundle"), NULL)), &rows);
-			grid_troubles(&rows, "troubles", &points.cells[points.of_row[frame_row(frame, run)]]);
-		}
-		n = last ? 0 : n;
+	struct steady_run *runs = read_runs(frame, &items);
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		add_run(&runs[row], fmax(1, strtod(frame_setting(frame, row, "workload.bundle"), NULL)), &rows);
+		grid_troubles(&rows, "troubles", &points.cells[points.of_row[row]]);
 	}
-	free(values);
+	free(runs);
 	char caveats[CAVEATS_BYTES] = "";
 	pivot_caveats(&points, CAVEATS_OF_RUNS | CAVEATS_OF_VALUES, caveats, sizeof(caveats));
 	pivot_close(&points);

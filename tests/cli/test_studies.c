@@ -161,6 +161,9 @@ TEST(rankings_and_steady_states_name_omitted_work)
 		RUN "--set stop.items=100 --set 'workload.arrivals=10 /s' -o halts.h5", 0, NULL);
 	expect("$SYNOD stats halts.h5 --kpi latency_mean_s --csv | grep -c ',.halted.$'", 0, "2\n");
 	expect("$SYNOD stats halts.h5 --steady", 0, "The latency describes only the answered items");
+	expect(RUN "--set faults.0.from=0s -o dead.h5 && $SYNOD stats dead.h5 --steady --json | "
+			   "grep -o '\"items\": 0,[^}]*halted' | wc -l",
+		0, "12\n");
 }
 
 /* A request takes five delays and the batch's delay, so the limit is (102 ms - batch_delay) / 5. */

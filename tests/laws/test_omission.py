@@ -92,6 +92,7 @@ def try_case(case):
     caveats["groups"] = [bool(group["troubles"]) for group in part["groups"]]
     runs = json.loads(study.call("stats", "s.h5", "--steady", "--json"))["runs"]
     points = {run["run"]: run["point"] for run in study.table()}
+    assert len(runs) == len(points)
     caveats["steady"] = [any(run["troubles"] for run in runs if points[run["run"]] == point) for point in (0, 1)]
     wanted = [a or b for a, b in zip(named, is_doubtful)]
     faults = [name for name, found in caveats.items() if found != wanted]
