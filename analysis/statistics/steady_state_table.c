@@ -76,10 +76,8 @@ static struct steady_run *read_runs(const struct frame *frame, const struct late
 	struct steady_run *runs = memory_zeroed(frame->n_rows, sizeof(*runs));
 	size_t n_rows = items->block->n_rows, n = 0;
 	double *values = memory_zeroed(2 * n_rows, sizeof(*values)), *arrived = values + n_rows;
-	const size_t numbers = (size_t)schema_find(frame->schema, "run");
 	for (size_t row = 0; row < frame->n_rows; row++) {
-		runs[row] = run_of(
-			block_get(frame->runs, frame->schema, frame->row_at[row], numbers).integer, values, arrived, 0);
+		runs[row] = run_of(frame->run[row], values, arrived, 0);
 	}
 	for (size_t row = 0; row < n_rows; row++) {
 		int64_t run = block_get(items->block, items->schema, row, items->run).integer;
