@@ -210,7 +210,7 @@ TEST(scores_of_the_first_item)
 	prints("printf '1\\n2\\n' | $SYNOD eval reputation - --set initial=0.75", "0.75\n0.75\n");
 	refuses(
 		"$SYNOD eval reputation ten.csv --set initial=0.1", "reputation.initial must be at least the threshold, 0.3");
-	refuses("$SYNOD eval reputation ten.csv --set of=external", "must be the whole scorer");
+	refuses("$SYNOD eval reputation ten.csv --set of=external", "takes only some of the built-in scorers");
 	refuses("$SYNOD eval reputation ten.csv --set of=none", "reputation.of must name a scorer");
 	refuses(
 		"$SYNOD eval combined ten.csv --set 'of=[{kind: reputation, of: none}]'", "reputation.of must name a scorer");
