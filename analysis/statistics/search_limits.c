@@ -163,8 +163,8 @@ static double *judge_runs(struct limits *limits)
 	for (size_t row = 0; row < n; row++) {
 		limits->values[row] = value_that_ran(limits, row);
 		const struct run_outcome *run = &frame->outcomes[row];
-		const struct search_run found = {
-			run->verdict, limits->kpis[row], growth[row], outcome_has_sure_gap(run, kpi, &meaning)};
+		const struct search_run found = {run->verdict, limits->kpis[row], growth[row],
+			outcome_has_sure_gap(run, kpi, &meaning), sheds_load(run->left.n_empty, run->items)};
 		limits->outcomes[row] = search_outcome_of(search->key, &search->condition, more_is_better, &meaning, &found);
 		if (limits->watches_queue && !isnan(growth[row]) && latency[row] > OVERLOAD_NEGLIGIBLE * length[row]) {
 			hidden[row] = latency[row] / length[row];

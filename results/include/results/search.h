@@ -31,6 +31,7 @@ struct search_run {
 	double value;  /* of the condition's KPI */
 	double growth; /* of SEARCH_GROWTH_KPI; NaN in a closed loop */
 	bool has_gap;  /* outcome_has_sure_gap */
+	bool sheds;    /* sheds_load */
 };
 
 /* `more_is_better` and `meaning` are those of the condition's KPI. */
@@ -45,9 +46,12 @@ static inline enum search_outcome search_outcome_of(const char *key, const struc
 	if (sign != '\0' && !condition_holds(condition, run->value)) {
 		return SEARCH_MISSES;
 	}
-	if (wanted == VERDICT_COMPLETED && search_watches_queue(key, condition, meaning->traits) &&
-		run->growth > SEARCH_GROWTH_MAX) {
+	const bool needs_service = wanted == VERDICT_COMPLETED && search_watches_queue(key, condition, meaning->traits);
+	if (needs_service && run->growth > SEARCH_GROWTH_MAX) {
 		return SEARCH_QUEUE_GROWS;
+	}
+	if (needs_service && run->sheds) {
+		return SEARCH_UNFINISHED;
 	}
 	return run->has_gap && kpi_is_praised(meaning, more_is_better, sign == '<') ? SEARCH_UNFINISHED : SEARCH_HOLDS;
 }
