@@ -2,7 +2,8 @@
 """The law of recovery: under every protocol that serves requests, no item waits much longer than an outage.
 
 A case has requests or predictions, and CPU costs. Its rate is lowered until a run without faults bears twice as much. A
-partition, a crash or a pause then lasts for a time D, in a third of the cases from the start of the run.
+partition, a crash or a pause then lasts for a time D, in a third of the cases from the start of the run. A
+quarter of the cases have a `slow-link` throughout, and another quarter a `client_timeout` below the usual latency.
 
 A plain queue that stops for D lets no item wait longer than D + L, where L is the longest wait without the stop. In at
 least 97 % of the cases, the protocol must answer every item within 3 (D + L) + 5 s.
@@ -49,6 +50,18 @@ def bears_twice(scenario, rate):
     return wait_s <= .5 or wait_s < min(3, 2 * longest_wait_s(loaded(scenario, rate, 6)))
 
 
+def slowed(scenario, rng):
+    """Lets usual answers take longer than the clients' timeout in half of the cases, if the load remains bearable."""
+    choice, slow = rng.random(), scenario
+    if choice < .25:
+        slow = scenario | {"faults": [{"kind": "slow-link", "delay": f"{draw_between(rng, 100, 300)} ms"}]}
+    elif choice < .5:
+        row, = Study(scenario).table()
+        timeout_s = rng.uniform(.5, .9) * row["latency_p50_s"]
+        slow = scenario | {"workload": scenario["workload"] | {"client_timeout": f"{max(timeout_s, .01):.4f} s"}}
+    return slow if slow is scenario or longest_wait_s(slow) < 10 else scenario
+
+
 def draw(case, protocol):
     """Returns the scenario without its fault, the fault, and its length."""
     rng = random.Random(case)
@@ -67,26 +80,28 @@ def draw(case, protocol):
     while unit_s == 1 and not bears_twice(scenario, rate):
         rate *= .6
         assert rate > .1, f"case {case} serves no load: {json.dumps(scenario)}"
-    return loaded(scenario, rate, from_s + 4 * length_s, unit_s), fault, length_s
+    scenario = loaded(scenario, rate, from_s + 4 * length_s, unit_s)
+    return slowed(scenario, rng) if unit_s == 1 else scenario, fault, length_s
 
 
 def main(n="200", first="0", only=""):
     if only.endswith(".lua"):
         only = str(Path(only).resolve())  # each study runs in a folder of its own
     protocols = [only] if only else shipped_protocols()
-    ratios, n_missed = [], 0
+    ratios, n_missed, n_slow = [], 0, 0
     for case in range(int(first), int(first) + int(n)):
         usual, fault, length_s = draw(case, protocols[case % len(protocols)])
+        n_slow += "faults" in usual or "client_timeout" in usual["workload"]
         plain_s = length_s + longest_wait_s(usual)
         assert plain_s < math.inf, f"case {case} fails without its fault: {json.dumps(usual)}"
-        scenario = usual | {"faults": [fault]}
+        scenario = usual | {"faults": usual.get("faults", []) + [fault]}
         wait_s = longest_wait_s(scenario)
         ratios.append(wait_s / plain_s)
         if not wait_s <= 3 * plain_s + 5:
             n_missed += 1
             print(f"case {case}: {wait_s:.1f} s instead of {plain_s:.1f} s: {json.dumps(scenario)}", flush=True)
     print(f"in {n_missed} of {n} cases, an item waited too long; in the median, the longest wait was "
-          f"{statistics.median(ratios):.2f} times that of a plain queue")
+          f"{statistics.median(ratios):.2f} times that of a plain queue; {n_slow} cases had a slow service")
     return n_missed > .03 * int(n)
 
 
