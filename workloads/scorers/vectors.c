@@ -23,17 +23,17 @@ static void find_centre(const struct scoring *given, double *centre, double *col
 	}
 }
 
-/* Sums over the coordinates that a row has. */
+/* Sums over the coordinates that a row has. A decision on classes lacks those with a tied vote. */
 struct comparison {
 	double distance2, product, length2, centre2;
 	uint32_t n, n_equal;
 };
 
-static struct comparison compare(const double *row, const double *centre, uint32_t dims)
+static struct comparison compare(const double *row, const double *centre, uint32_t dims, bool skips_ties)
 {
 	struct comparison sums = {0};
 	for (uint32_t k = 0; k < dims; k++) {
-		if (!isnan(row[k])) {
+		if (!isnan(row[k]) && !(skips_ties && isnan(centre[k]))) {
 			sums.distance2 += (row[k] - centre[k]) * (row[k] - centre[k]);
 			sums.product += row[k] * centre[k];
 			sums.length2 += row[k] * row[k];
@@ -106,7 +106,7 @@ struct scoring scoring_of_deviations(const void *settings, const struct scoring 
 	double *centre = arena_array(arena, double, given->dims);
 	find_centre(given, centre, deviations);
 	for (uint32_t i = 0; i < given->n; i++) {
-		const struct comparison sums = compare(scoring_row(given, i), centre, given->dims);
+		const struct comparison sums = compare(scoring_row(given, i), centre, given->dims, false);
 		deviations[i] = deviation_of(&sums, given->dims, (enum scored_by)common->by);
 	}
 	return numbers;
@@ -137,7 +137,7 @@ bool vector_agrees(const struct scoring *given, uint32_t i, const struct scoring
 {
 	assert(outcome->row != NULL);
 	const double *row = scoring_row(given, i);
-	const struct comparison sums = compare(row, outcome->row, given->dims);
+	const struct comparison sums = compare(row, outcome->row, given->dims, given->classes);
 	if (given->classes) {
 		return 2 * sums.n_equal > sums.n;
 	}
