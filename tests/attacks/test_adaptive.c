@@ -63,6 +63,47 @@ TEST(test_adaptive_stays_just_inside)
 	assert_false(at_reach);
 }
 
+/* A rule whose answers are noisy. It counts its calls, which also seed the noise. */
+struct noisy_rule {
+	uint64_t *n_calls;
+	bool scores; /* the noise decides which rows are accepted, instead of moving the decision */
+};
+
+static double noise_of(uint64_t call, uint32_t row)
+{
+	struct random_stream stream = random_stream_make(call, RANDOM_SCORER, row);
+	return random_below(&stream, 2001) / 1e6 - .001;
+}
+
+static bool noisy_mean(
+	const void *context, const double *values, uint32_t n, uint32_t dims, double *out, bool *accepted)
+{
+	const struct noisy_rule *rule = context;
+	const uint64_t call = ++*rule->n_calls;
+	double sum = 0, n_accepted = 0;
+	for (uint32_t i = 0; i < n; i++) {
+		accepted[i] = !rule->scores || fabs(values[i] - 1) < .2 + 50 * noise_of(call, i);
+		sum += accepted[i] ? fmin(fmax(values[i], .8), 1.2) : 0;
+		n_accepted += accepted[i];
+	}
+	*out = sum / n_accepted + (rule->scores ? 0 : noise_of(call, 0));
+	return n_accepted > 0;
+}
+
+TEST(noise_is_not_refined_to_the_last_digit)
+{
+	SCOPED(fixture, f) = {0};
+	static const double honest[] = {.9, .95, .98, 1, 1.01, 1.05, 1.1};
+	for (int scores = 0; scores <= 1; scores++) {
+		uint64_t n_calls = 0;
+		struct craft_view view = view_make(&f, honest, 7, 3, 1);
+		view.defence = &(struct craft_defence){noisy_mean, &(struct noisy_rule){&n_calls, scores}};
+		const double lie = craft(&f, attack_make(&f, "adaptive"), view)[0];
+		assert_true(fabs(lie - 1) > .15);
+		assert_in_range(n_calls, 200, scores ? 15000 : 3000);
+	}
+}
+
 TEST(the_quick_search_comes_near_the_bound)
 {
 	SCOPED(fixture, f) = {0};
