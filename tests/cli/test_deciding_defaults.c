@@ -267,6 +267,19 @@ TEST(equal_reports_are_named_instead_of_the_threshold)
 	expect_named("--kpi mae", "");
 }
 
+/* Four attackers send one value. `mad` rejects all other reports, and the script only those of 10. */
+TEST(equal_attackers_are_not_blamed_for_a_scorer_without_a_spread)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nworkload: {kind: readings, data: d.csv, quorum: n}\nscorer: mad\n"
+		"attacks: [{kind: targeted, nodes: [3, 4, 5, 6], factor: 0, offset: 9.5}]\n");
+	write_file("ten.lua",
+		"function score(reports)\n  local scores = {}\n"
+		"  for i, report in ipairs(reports) do scores[i] = report == 10 and 0 or 1 end\n  return scores\nend\n");
+	expect("(echo truth,a,b,c,d,e,f,g; yes 9,8,9,10,9,9,9,7 | head -12) >d.csv", 0, NULL);
+	only_first_says("", "--set scorer=ten.lua", "often equal");
+}
+
 TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
 {
 	write_file("s.yaml",
