@@ -1,6 +1,9 @@
 #!/usr/bin/env python3
-"""The manual as a whole: each link leads somewhere, each figure is used, and each page has its place and its own title."""
+"""The manual as a whole: each link leads somewhere, each figure is used, and each page has its place and its own title.
+
+A table that is too costly for the gate names the stored digests of its scenario, which must not have changed since."""
 import glob
+import hashlib
 import os
 import re
 import sys
@@ -56,6 +59,9 @@ for page in pages[2:]:
 	first = titles.setdefault(read(page).partition("\n")[0], page)
 	if first != page:
 		faults.append("%s: %s has the same title" % (page, first))
+with open("tests/reference/compare-all.csv", "rb") as digests:
+	if "had the checksum %s." % hashlib.sha256(digests.read()).hexdigest()[:12] not in read("docs/guide/comparing.md"):
+		faults.append("docs/guide/comparing.md: compare-all has changed; ./dev comparing measures the table anew")
 if len(glob.glob("docs/guide/*")) > 12:
 	faults.append("docs/guide: it has more than twelve pages; move one to docs/topics")
 print("\n".join(faults))
