@@ -1,6 +1,6 @@
 #!/bin/sh
 # checks.sh SYNOD [PATTERN]: removes each check of checks.txt from its script, and prints the runs that the search needs to notice
-# it. PATTERN selects lines of that file. RUNS and SEED replace 10000 and 1.
+# it. PATTERN selects lines of that file. RUNS and SEED replace 10000 and 1. checks.md has the results.
 set -eu
 synod=$1
 here=$(dirname "$0")
