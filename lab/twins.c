@@ -120,7 +120,7 @@ static uint32_t group_of(
 
 bool twins_may_send(const struct lab *lab, const struct node *node, uint32_t to, const struct message *message)
 {
-	const struct twins *twins = &lab->twins[node->id];
+	const struct twins *twins = &lab->attacks.twins[node->id];
 	if (!twins->is_twin || !twins->running) {
 		return true;
 	}
@@ -141,7 +141,7 @@ static bool is_for_twin(const struct lab *lab, const struct twins *twins, uint32
 		return true;
 	}
 	uint32_t group = group_of(lab, twins, message->from, message);
-	if (group == VERSION_GIVEN && lab->twins[message->from].is_twin) {
+	if (group == VERSION_GIVEN && lab->attacks.twins[message->from].is_twin) {
 		group = message->number >> 31; /* the twin of the same side */
 	}
 	return group == VERSION_GIVEN || group == which;
@@ -150,11 +150,11 @@ static bool is_for_twin(const struct lab *lab, const struct twins *twins, uint32
 void twins_receive(struct node *node, const struct message *message)
 {
 	struct lab *lab = lab_of(node);
-	if (node->id >= lab->world.n_validators || !lab->twins[node->id].is_twin) {
+	if (node->id >= lab->world.n_validators || !lab->attacks.twins[node->id].is_twin) {
 		lab->protocol->receive(node, message);
 		return;
 	}
-	struct twins *twins = &lab->twins[node->id];
+	struct twins *twins = &lab->attacks.twins[node->id];
 	for (uint32_t which = 0; which < 2; which++) {
 		if (is_for_twin(lab, twins, which, node, message)) {
 			begin_twin(lab, node, twins, which);
@@ -167,7 +167,7 @@ void twins_receive(struct node *node, const struct message *message)
 void twins_timer(struct node *node, unsigned timer)
 {
 	struct lab *lab = lab_of(node);
-	struct twins *twins = &lab->twins[node->id];
+	struct twins *twins = &lab->attacks.twins[node->id];
 	if (!twins->is_twin) {
 		lab->protocol->timer(node, timer);
 		return;
@@ -186,7 +186,7 @@ void twins_timer(struct node *node, unsigned timer)
 static void run_both(struct node *node, void (*step)(struct node *node))
 {
 	struct lab *lab = lab_of(node);
-	struct twins *twins = &lab->twins[node->id];
+	struct twins *twins = &lab->attacks.twins[node->id];
 	if (!twins->is_twin) {
 		step(node);
 		return;
@@ -214,7 +214,7 @@ void twins_start_node(struct node *node)
 bool twins_step(struct node *node, enum protocol_step step, const struct protocol_step_argument *argument)
 {
 	struct lab *lab = lab_of(node);
-	struct twins *twins = lab->twins == NULL ? NULL : &lab->twins[node->id];
+	struct twins *twins = lab->attacks.twins == NULL ? NULL : &lab->attacks.twins[node->id];
 	if (twins == NULL || !twins->is_twin) {
 		return lab->protocol->step(node, step, argument);
 	}
@@ -233,7 +233,7 @@ bool twins_step(struct node *node, enum protocol_step step, const struct protoco
 static void make_twins(struct lab *lab, uint32_t id, const struct attack_common *common)
 {
 	struct arena *arena = &lab->world.arena;
-	struct twins *twins = &lab->twins[id];
+	struct twins *twins = &lab->attacks.twins[id];
 	twins->is_twin = true;
 	twins->common = common;
 	twins->group = arena_array(arena, uint32_t, lab->world.n_validators);
@@ -274,13 +274,13 @@ void twins_start(struct lab *lab)
 			if (!lab->attacks.attackers[a][i]) {
 				continue;
 			}
-			if (lab->twins == NULL) {
-				lab->twins = arena_array(&lab->world.arena, struct twins, n);
+			if (lab->attacks.twins == NULL) {
+				lab->attacks.twins = arena_array(&lab->world.arena, struct twins, n);
 			}
-			if (!lab->twins[i].is_twin) {
+			if (!lab->attacks.twins[i].is_twin) {
 				make_twins(lab, i, list->values[a].settings);
 			}
-			add_groups(lab, &lab->twins[i], &list->values[a]);
+			add_groups(lab, &lab->attacks.twins[i], &list->values[a]);
 		}
 	}
 }
@@ -288,16 +288,18 @@ void twins_start(struct lab *lab)
 const struct replica *twins_other_replica(const struct lab *lab, uint32_t validator)
 {
 	assert(validator < lab->world.n_validators);
-	return lab->twins != NULL && lab->twins[validator].is_twin ? &lab->twins[validator].second.replica : NULL;
+	return lab->attacks.twins != NULL && lab->attacks.twins[validator].is_twin
+		? &lab->attacks.twins[validator].second.replica
+		: NULL;
 }
 
 void twins_finish(struct lab *lab)
 {
-	for (uint32_t i = 0; lab->twins != NULL && i < lab->world.n_validators; i++) {
+	for (uint32_t i = 0; lab->attacks.twins != NULL && i < lab->world.n_validators; i++) {
 		struct node *node = &lab->world.nodes[i];
-		replica_finish(lab, &lab->twins[i].second.replica);
-		if (lab->twins[i].is_twin && lab->protocol->finish != NULL) {
-			node->state = lab->twins[i].second.state;
+		replica_finish(lab, &lab->attacks.twins[i].second.replica);
+		if (lab->attacks.twins[i].is_twin && lab->protocol->finish != NULL) {
+			node->state = lab->attacks.twins[i].second.state;
 			lab->protocol->finish(node);
 		}
 	}

@@ -225,7 +225,7 @@ static void take_step(struct node *node, struct step step)
 	struct lab *lab = lab_of(node);
 	struct executor *executor = executor_of(node);
 	uint32_t i = 0;
-	bool is_twin = lab->twins != NULL && (node->twin != 0 || conduct_has_lied(lab, node->id));
+	bool is_twin = lab->attacks.twins != NULL && (node->twin != 0 || conduct_has_lied(lab, node->id));
 	if (executor->first == executor->n_steps && (is_twin || next_missing(node, &step, &i) == NULL)) {
 		perform(lab, node, &step);
 		return;
