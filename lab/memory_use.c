@@ -8,6 +8,7 @@
 #include "environment.h"
 #include "measure/measure.h"
 #include "measure/outages.h"
+#include "membership/membership.h"
 #include "progress.h"
 #include "retention.h"
 #include "base/poison.h"
@@ -75,7 +76,9 @@ static uint64_t events_between_checks(const struct lab *lab)
 	uint64_t most = lab->protocol->settled == NULL && lab->world.executed_asked ? CHECK_EVENTS_MAX_ASKED
 																				: CHECK_EVENTS_MAX;
 	most = most < CHECK_EVENTS_MAX ? most : CHECK_EVENTS_MAX;
-	return n < 16 ? 16 : n > most ? most : n;
+	n = n < 16 ? 16 : n > most ? most : n;
+	/* A check visits each source, which has far fewer events than a voter. */
+	return has_fixed_voters(lab) && n < lab->world.n_nodes ? lab->world.n_nodes : n;
 }
 
 void memory_check(struct lab *lab)

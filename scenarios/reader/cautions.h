@@ -14,6 +14,9 @@ void cautions_find(const struct scenario *scenario, const struct tree *root, cau
 void fewer_faults_caution(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
 
+/* voters.c: warns of a table's unused sources, and of voters without a protocol. */
+void voters_caution(const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
+
 /* slow_training.c */
 void slow_training_caution(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
