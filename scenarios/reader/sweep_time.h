@@ -11,7 +11,7 @@ struct sweep_time {
 	struct place place;
 	bool is_search;
 	bool lacks_batches; /* the point deserves a note even if the sweep is short */
-	char advice[240];
+	char advice[360];
 };
 
 void sweep_time_add(struct sweep_time *time, const struct scenario *scenario, const struct tree *root, size_t point);
