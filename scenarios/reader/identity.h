@@ -10,6 +10,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* Begins the commands that the Python package writes. */
+#define SERVE "\"${SYNOD_PYTHON:-python3}\" \"${SYNOD_SERVE:--msynod.serve}\" "
+
 struct inputs;
 struct param;
 struct reader;
