@@ -3,6 +3,7 @@
 #   tcp [steady|slow-start]  compares the model of connections with Linux's TCP; needs root, Python and `ip`, and eight minutes
 #   benchmarks FILE.csv [OPTION...]  simulates each row of published benchmarks, and prints the errors; see --help
 #   torch [BYZFL]  installs PyTorch and Jupyter with micromamba, and tests users' own code and clients; BYZFL is a checkout of ByzFL
+#   newest [FILE...]  installs the newest Python libraries with micromamba, and runs the package's tests and the manual's examples
 #   backdoor [RUNS]  compares backdoors in `fltrain` with a module of PyTorch and a program in NumPy; takes a minute
 #   libraries [RUNS|etcd]  installs three real Raft libraries, measures them, and searches RUNS schedules of each (5,000);
 #       etcd: only compares the built-in Raft with etcd under faults, and stores etcd's numbers
@@ -27,6 +28,13 @@ torch)
 	need_listed "$packages_python"
 	build
 	exec sh tools/torch.sh "$@"
+	;;
+newest)
+	shift
+	need_listed "$packages_python"
+	build
+	compile build tests/cli/synod_reworded tests/cli/synod_without_advice
+	exec sh tools/newest_python.sh "$@"
 	;;
 backdoor)
 	need_listed "$packages_python python3-torch"
