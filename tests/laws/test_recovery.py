@@ -2,8 +2,8 @@
 """The law of recovery: under every protocol that serves requests, no item waits much longer than an outage.
 
 A case has requests or predictions, and CPU costs. Its rate is lowered until a run without faults bears twice as much. A
-partition, a crash or a pause then lasts for a time D, in a third of the cases from the start of the run. A
-quarter of the cases have a `slow-link` throughout, and another quarter a `client_timeout` below the usual latency.
+partition, a crash or a pause then lasts for a time D, in a third of the cases from the start of the run. Up
+to a quarter have a `slow-link` throughout, and as many a `client_timeout` below the usual latency.
 
 A plain queue that stops for D lets no item wait longer than D + L, where L is the longest wait without the stop. In at
 least 97 % of the cases, the protocol must answer every item within 3 (D + L) + 5 s.
