@@ -6,7 +6,6 @@
 
 #include "base/memory.h"
 #include "results/kpi.h"
-#include "sim/real.h"
 
 #include <math.h>
 
@@ -280,20 +279,9 @@ static int invariant(lua_State *lua)
 
 /* --- KPIs --- */
 
-static const char *const summaries[] = {"mean", "sum", "max", NULL};
-enum { MEAN, SUM, MAX };
-
 static double kpi_value(const struct measured *run, unsigned i)
 {
-	const struct scripted_sample *sample = &scripted_run_of(run->nodes)->samples[i];
-	int summary = scripted_protocol_of(run->nodes)->summaries[i];
-	if (summary == SUM) {
-		return sample->sum;
-	}
-	if (sample->n == 0) {
-		return real_nan();
-	}
-	return summary == MAX ? sample->max : sample->sum / (double)sample->n;
+	return own_kpis_value(&scripted_protocol_of(run->nodes)->declared, &scripted_run_of(run->nodes)->samples, i);
 }
 
 /* A KPI's function has no argument for its number. */
@@ -310,7 +298,7 @@ KPI_VALUE(4)
 KPI_VALUE(5)
 KPI_VALUE(6)
 KPI_VALUE(7)
-static double (*const kpi_values[SCRIPTED_KPIS])(const struct measured *) = {
+static double (*const kpi_values[OWN_KPIS_MAX])(const struct measured *) = {
 	kpi_value_0, kpi_value_1, kpi_value_2, kpi_value_3, kpi_value_4, kpi_value_5, kpi_value_6, kpi_value_7};
 
 static int record(lua_State *lua)
@@ -318,51 +306,39 @@ static int record(lua_State *lua)
 	const struct node *node = scripted_node_of(lua);
 	double value = lua_isboolean(lua, 1) ? lua_toboolean(lua, 1) : luaL_checknumber(lua, 1);
 	luaL_argcheck(lua, isfinite(value), 1, "a KPI needs a finite number");
-	struct scripted_sample *sample = &scripted_run_of(node)->samples[lua_tointeger(lua, lua_upvalueindex(1))];
 	if (!node->byzantine) {
-		sample->max = sample->n++ == 0 || value > sample->max ? value : sample->max;
-		sample->sum += value;
+		const unsigned i = (unsigned)lua_tointeger(lua, lua_upvalueindex(1));
+		own_kpis_add(&scripted_protocol_of(node)->declared, &scripted_run_of(node)->samples, i, value);
 	}
 	return 0;
 }
 
-static void add_kpi(lua_State *lua, struct scripted_protocol *made, const char *column)
+static void add_kpi(lua_State *lua, struct scripted_protocol *made)
 {
-	struct arena *arena = made->arena;
-	if (made->n_kpis == SCRIPTED_KPIS) {
-		luaL_error(lua, "a script has at most %d KPIs", SCRIPTED_KPIS);
-	}
-	if (made->n_kpis == 0) {
-		struct kpi_table *tables = arena_array(arena, struct kpi_table, 2);
-		tables->kpis = made->kpis = arena_array(arena, struct kpi, SCRIPTED_KPIS + 1);
+	const unsigned i = made->declared.n;
+	luaL_checkstring(lua, 2);
+	own_kpis_declare_in_lua(lua, &made->declared, made->arena);
+	if (i == 0) {
+		struct kpi_table *tables = arena_array(made->arena, struct kpi_table, 2);
+		tables->kpis = made->kpis = arena_array(made->arena, struct kpi, OWN_KPIS_MAX + 1);
 		tables->view = VIEW_HONEST;
 		made->protocol.kpis = tables;
 	}
-	const char *name = arena_strdup(arena, lua_tostring(lua, 1));
-	made->summaries[made->n_kpis] = luaL_checkoption(lua, 3, summaries[MEAN], summaries);
-	made->kpis[made->n_kpis] = (struct kpi){KPI(VALUE, arena_strdup(arena, column), name, kpi_values[made->n_kpis]),
-		.shown = {.heading = name, .decimals = -4}, .help = arena_strdup(arena, luaL_checkstring(lua, 2)), .since = 3};
-	made->n_kpis++;
+	const char *column = arena_strdup(made->arena, made->declared.all[i].column), *name = column + strlen(OWN_PREFIX);
+	made->kpis[i] = (struct kpi){KPI(VALUE, column, name, kpi_values[i]), .shown = {.heading = name, .decimals = -4},
+		.help = made->declared.all[i].help, .since = 3};
 }
 
-/* `kpi(name, help, summary)` returns the function that records a value. The column's prefix keeps it apart from synod's. */
+/* `kpi(name, help, summary)` returns the function that records a value. */
 static int kpi(lua_State *lua)
 {
 	struct scripted_protocol *first = declaring(lua, "kpi", "_abcdefghijklmnopqrstuvwxyz0123456789");
 	const struct scripted_context *context = script_context(lua);
 	const struct scripted_protocol *made = context->settings != NULL ? context->settings->self : context->made;
-	lua_settop(lua, 3);
-	const char *column = lua_pushfstring(lua, "own_%s", lua_tostring(lua, 1));
-	unsigned i = 0;
-	while (i < made->n_kpis && strcmp(made->kpis[i].name, column) != 0) {
-		i++;
-	}
 	if (first != NULL) {
-		luaL_argcheck(lua, i == made->n_kpis, 1, "this KPI exists already");
-		add_kpi(lua, first, column);
+		add_kpi(lua, first);
 	}
-	luaL_argcheck(lua, i < made->n_kpis, 1, "a KPI must be declared whatever the parameters are");
-	lua_pushinteger(lua, i);
+	lua_pushinteger(lua, own_kpis_find_in_lua(lua, &made->declared));
 	lua_pushcclosure(lua, record, 1);
 	return 1;
 }
