@@ -9,10 +9,14 @@
 -- Scenarios set and sweep parameters: `--set aggregator.cut=2`.
 local cut = parameter("cut", 1, "number of predictions to leave out at each end")
 
+-- A KPI of your own: `spread(x)` records a value, and the table of a run shows the mean over the items as `own_spread`.
+local spread = kpi("spread", "range of the predictions")
+
 -- `predictions` is a list of numbers, and `faulty` the number of liars that the scenario assumes. For vectors and
 -- gradients, each prediction is a list, and the result must be a list too; this example is for numbers only.
 function aggregate(predictions, faulty)
   table.sort(predictions)
+  spread(predictions[#predictions] - predictions[1])
   local sum, count = 0, 0
   for i = 1 + cut, #predictions - cut do
     sum = sum + predictions[i]

@@ -9,6 +9,9 @@
 -- Scenarios set and sweep parameters: `--set scorer.width=0.2`.
 local width = parameter("width", 0.1, "distance from the median, as a share of it, at which the score is 0.5")
 
+-- A KPI of your own: `farthest(x)` records a value, and the table of a run shows the largest one as `own_farthest`.
+local farthest = kpi("farthest", "distance of a prediction from the median", "max")
+
 -- `predictions` is a list of numbers. `claimed` has the standard deviations that the validators claim, or is nil.
 -- The result has a number from 0 to 1 for each prediction, in the same order.
 function score(predictions, claimed)
@@ -18,6 +21,7 @@ function score(predictions, claimed)
   local scores = {}
   for i, prediction in ipairs(predictions) do
     local distance = math.abs(prediction - median)
+    farthest(distance)
     scores[i] = distance == 0 and 1 or 1 / (1 + (distance / (width * median)) ^ 2)
   end
   return scores

@@ -128,4 +128,11 @@ int script_parameter(lua_State *lua);
 int script_declare_facts(lua_State *lua);
 void script_declare(struct declared *declared, const struct param *param);
 
+/* rule_kpis.c: a copy of a rule's host, which may be NULL, with the function `kpi`. */
+const struct script_host *script_host_with_kpis(const struct script_host *host, struct arena *arena);
+/* The end of an error in which a script has met nil under this name, and the advice that follows it. */
+#define KPI_IS_NIL "'kpi')"
+#define KPI_ADVICE \
+	"only a protocol, a scorer or an aggregator has KPIs, and declares each where the file begins: local record = kpi(\"name\", \"its meaning\")"
+
 #endif

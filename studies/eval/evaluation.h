@@ -2,6 +2,7 @@
 #ifndef LAB_EVALUATION_H
 #define LAB_EVALUATION_H
 
+#include "sim/own_kpis.h"
 #include "tables/input.h"
 #include "tables/participants.h"
 #include "workloads/rules.h"
@@ -17,6 +18,14 @@ void eval_print_row(const struct evaluation *it, const double *row, uint32_t dim
 bool eval_read(const struct evaluation *it, const struct participants_request *wanted, struct participants *out);
 /* Resolves `auto` in the settings for n participants, and checks them. */
 bool eval_complete(const struct evaluation *it, const struct plugin_value *rule, uint32_t n, uint32_t n_faulty);
+
+/* The own KPIs of one call of a scorer or an aggregator. */
+struct eval_kpis {
+	struct own_kpis declared;
+	struct kpi_samples samples;
+};
+/* The rule's next call records its values here. One of the two rules is NULL, and the other one is complete. */
+void eval_collect(struct eval_kpis *kpis, const struct plugin_value *scorer, const struct plugin_value *aggregator);
 
 /* The rules that see each item of a series. A script may be several of them. No plugin: none. */
 struct series_rules {

@@ -118,7 +118,19 @@ static void print_line(const struct series *series, const char *what, bool is_re
 	eval_print_row(series->it, numbers, n);
 }
 
-static void score(struct series *series)
+/* Ends the collection, and prints a line for each KPI that the rule has recorded. */
+static void print_kpis(const struct series *series, const struct eval_kpis *kpis)
+{
+	own_kpis_collect(NULL, NULL);
+	for (unsigned i = 0; i < kpis->declared.n; i++) {
+		if (kpis->samples.n[i] > 0) {
+			const double value = own_kpis_value(&kpis->declared, &kpis->samples, i);
+			print_line(series, kpis->declared.all[i].column, false, &value, 1);
+		}
+	}
+}
+
+static void score(struct series *series, struct eval_kpis *kpis)
 {
 	const struct plugin_value *rule = &series->rules->scorer;
 	const struct rows *reports = &series->reports;
@@ -131,6 +143,7 @@ static void score(struct series *series)
 		.item = series->n_items,
 		.context = context_for(series, SCORER)};
 	struct arena scratch = {0};
+	eval_collect(kpis, rule, NULL);
 	((const struct scorer *)(const void *)rule->plugin)
 		->score(rule->settings, &given, series->results, arena_array(&scratch, double, SCORER_SCRATCH(reports->n)));
 	arena_finish(&scratch);
@@ -159,7 +172,7 @@ static bool check_reports(
 	return good;
 }
 
-static bool aggregate(struct series *series)
+static bool aggregate(struct series *series, struct eval_kpis *kpis)
 {
 	const struct plugin_value *rule = &series->rules->aggregator;
 	const struct rows *reports = &series->reports;
@@ -175,6 +188,7 @@ static bool aggregate(struct series *series)
 		return table_input_fail(series->it->input, "%s", error);
 	}
 	struct arena scratch = {0};
+	eval_collect(kpis, NULL, rule);
 	aggregator_apply(rule, reports, (uint32_t)common->n_faulty, series->decision, &scratch);
 	arena_finish(&scratch);
 	common->n_faulty = n_given;
@@ -222,12 +236,14 @@ static bool close_item(struct series *series)
 		print_line(series, "undecided", true, NULL, 0);
 		return true;
 	}
+	struct eval_kpis kpis = {0};
 	if (rules->scorer.plugin != NULL) {
-		score(series);
+		score(series, &kpis);
 	}
-	if (rules->aggregator.plugin != NULL && !aggregate(series)) {
+	if (rules->aggregator.plugin != NULL && !aggregate(series, &kpis)) {
 		return false;
 	}
+	print_kpis(series, &kpis);
 	if (rules->rewards.plugin != NULL) {
 		credit(series);
 	}

@@ -44,4 +44,13 @@ double own_kpis_value(const struct own_kpis *kpis, const struct kpi_samples *sam
 void own_kpis_declare_in_lua(struct lua_State *lua, struct own_kpis *kpis, struct arena *arena);
 unsigned own_kpis_find_in_lua(struct lua_State *lua, const struct own_kpis *kpis);
 
+/* --- Rules --- */
+
+/* The KPIs that the script of a rule declares; NULL: none. */
+const struct own_kpis *own_kpis_of_script(const struct script_file *file);
+/* This thread's next calls of rules add their values to the samples. With NULL for these, the values are dropped. */
+void own_kpis_collect(const struct own_kpis *kpis, struct kpi_samples *samples);
+/* Records a rule's value, unless it is NaN. False: it is infinite, and would count. */
+bool own_kpis_record(const char *column, double value);
+
 #endif
