@@ -53,7 +53,8 @@ static int kpi(lua_State *lua)
 	if (first_reading != NULL) {
 		const char *help = luaL_optstring(lua, 2, "");
 		for (int i = OWN_SUM; own_summaries[i] != NULL && lua_isnoneornil(lua, 3); i++) {
-			luaL_argcheck(lua, strcmp(help, own_summaries[i]) != 0, 2, "this is the KPI's meaning; its summary follows");
+			luaL_argcheck(
+				lua, strcmp(help, own_summaries[i]) != 0, 2, "this is the KPI's meaning; its summary follows");
 		}
 		own_kpis_declare_in_lua(lua, kpis, first_reading);
 	}
