@@ -105,6 +105,10 @@ def array_lines(words: list[str], rows: Any) -> list[Line]:
     return lines
 
 
+def is_part(cell: str) -> bool:
+    return cell in (*PARTS, "undecided") or cell.startswith("own_")
+
+
 def frame_lines(words: list[str], rows: Any, levels: list[str]) -> list[Line]:
     import numpy
 
@@ -112,7 +116,7 @@ def frame_lines(words: list[str], rows: Any, levels: list[str]) -> list[Line]:
     stated = {key: json.dumps(value, ensure_ascii=False) for key, value in table.statement.items() if value}
     lines: list[Line] = []
     for cells in csv.reader(io.StringIO(start([*words, "-", *options(stated)], table.content.decode()).text)):
-        n_words = 2 if cells[1:2] and cells[1] in (*PARTS, "undecided") else int(cells[0] in (*PARTS, "undecided"))
+        n_words = 2 if cells[1:2] and is_part(cells[1]) else int(is_part(cells[0]))
         lines.append((cells[:n_words], numpy.array(cells[n_words:], float) if cells[n_words:] else None))
     return lines
 
@@ -127,7 +131,8 @@ def series_frame(lines: list[Line]) -> Any:
     for (item, part), values in lines:
         if values is None:
             part, values = "decision", [math.nan]
-        items.setdefault(item, {})[part] = values[0] if part == "decision" and len(values) == 1 else values
+        is_single = part.startswith("own_") or (part == "decision" and len(values) == 1)
+        items.setdefault(item, {})[part] = values[0] if is_single else values
     return pandas.DataFrame(list(items.values()), pandas.Index(list(items), name="item"))
 
 
@@ -136,8 +141,8 @@ def aggregate(rule: str | os.PathLike[str] | Callable[..., Any] | Rule, rows: An
     """Applies an aggregator, built in, in Lua or a function, as `synod eval` does. `parameters` are its own keys.
 
     `rows` has a row for each validator, and the result is an array. For single numbers, it is a number. NaN means
-    that it does not decide. If the aggregator has an `interval`, `weights` or `credits`, they are attributes of the
-    result. In a DataFrame, columns such as `score`, `confidence` and `stake` have the meaning that
+    that it does not decide. If the aggregator has an `interval`, `weights`, `credits` or own KPIs, they are attributes
+    of the result. In a DataFrame, columns such as `score`, `confidence` and `stake` have the meaning that
     `synod.call("help", "eval")` gives. With a column `item`, aggregators with a memory give a DataFrame of all items.
     """
     import numpy
@@ -172,7 +177,8 @@ def aggregate(rule: str | os.PathLike[str] | Callable[..., Any] | Rule, rows: An
     if any(len(head) == 2 for head, _ in lines):
         return series_frame(lines)
     results = [values for head, values in lines if not head]
-    more = {head[0]: values for head, values in lines if head and values is not None}
+    more = {head[0]: float(values[0]) if head[0].startswith("own_") else values
+            for head, values in lines if head and values is not None}
     if not results and (["undecided"], None) not in lines:  # a reward rule
         return more["credits"]
     if len(results) > 1:  # scores or lies
