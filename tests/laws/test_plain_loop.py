@@ -3,7 +3,8 @@
 
 A scorer or aggregator in Python gives the scores and values of one pass over the recorded reports, wherever it keeps
 its state, and whichever calls synod makes that decide nothing. If replicas may differ in their reports or in the order
-of the items, a note may stand for this equality. SYNOD_PACKAGE names the folder with another release's package.
+of the items, a note may stand for this equality. Each number also draws a case of own_rules.py, on own KPIs and
+features. SYNOD_PACKAGE names the folder with another release's package.
 """
 import itertools
 import os
@@ -24,6 +25,7 @@ except ImportError:
     sys.exit(77)
 
 sys.path.insert(0, os.environ.get("SYNOD_PACKAGE", str(Path(__file__).resolve().parents[2] / "python")))
+import own_rules  # noqa: E402
 import synod  # noqa: E402
 
 N_SENSORS, N_ITEMS = 4, 12
@@ -147,6 +149,9 @@ if __name__ == "__main__":
         os.chdir(folder)
         sys.path.append(folder)
         verdicts = [outcome(case) for case in cases(2 * len(COMBINATIONS))]
+        own_verdicts, reorganisations = zip(*map(own_rules.outcome, cases(2 * len(COMBINATIONS))))
+    verdicts += own_verdicts
     n_failed = sum(one.startswith("FAILS") for one in verdicts)
-    print(f"{n_failed} of {len(verdicts)} cases fail, and {verdicts.count('noted')} differ with a note")
+    print(f"{n_failed} of {len(verdicts)} cases fail, and {verdicts.count('noted')} differ with a note; "
+          f"{sum(n > 0 for n in reorganisations)} have reorganisations")
     sys.exit(int(n_failed > 0))
