@@ -14,7 +14,7 @@ if [ -e "$prefix/complete" ]; then
 else
 	# Without a lower bound, the solver may choose an older Python for the sake of a library's latest patch.
 	micromamba create -q -y -p "$prefix" --override-channels -c conda-forge 'python>=3.14' numpy scipy pandas \
-		scikit-learn cloudpickle networkx h5py matplotlib-base seaborn-base nbclient ipykernel pytorch-cpu torchvision
+		scikit-learn cloudpickle pyyaml networkx h5py matplotlib-base seaborn-base nbclient ipykernel pytorch-cpu torchvision
 	touch "$prefix/complete"
 fi
 export PATH="$prefix/bin:$PATH" PYTHONPATH="$PWD/python" SYNOD="$PWD/build/synod" SOURCE="$PWD" MPLBACKEND=Agg \
