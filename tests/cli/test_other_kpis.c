@@ -27,6 +27,15 @@ TEST(a_kpi_that_repeats_another_appears_only_in_its_place)
 	expect("COLUMNS=40 $SYNOD run t.yaml", 0, "bytes");
 }
 
+TEST(a_scorer_under_attack_always_has_its_f1)
+{
+	write_file("t.yaml", PARCELS "scorer: mad\n");
+	expect("$SYNOD run t.yaml " LINE, 0, "detection_f1 ");
+	expect("$SYNOD run t.yaml --set 'sweep.network.latency=[1 ms, 9 ms]' " LINE, 0, "detection_f1 ");
+	expect("$SYNOD run t.yaml --set scorer=none | grep f1", 1, NULL);
+	expect("$SYNOD run t.yaml --set attacks.0.count=0 | grep f1", 1, NULL);
+}
+
 TEST(a_burst_does_not_seem_to_raise_the_throughput)
 {
 	write_file("t.yaml",
