@@ -377,6 +377,24 @@ TEST(slips_in_the_words_for_validators_are_named)
 	expect("$SYNOD check s.yaml", 1, "from the second attack on");
 }
 
+/* The latency, the traffic and two errors leave no panel free in the second sweep. */
+TEST(a_sweep_that_changes_detection_draws_it)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nstop: {items: 20}\nworkload: {kind: dimweight, quorum: n}\naggregator: mean\n"
+		"attacks: [{kind: targeted, count: 2, threshold: 0}]\nsweep: {attacks.0.factor: [1.01, 3]}\n");
+	static const char command[] = "$SYNOD run s.yaml -q -o s.h5 --force %s >said && $SYNOD plot s.h5 -o s.svg --force "
+								  ">said && grep -c 'predictions accepted' s.svg";
+	static const char *const options[] = {"--set scorer=mad",
+		"--set scorer=mad --set 'sweep={validators: [4, 13], protocol: [raft, pbft], attacks.0.factor: [1.01, 3]}'",
+		"--set 'sweep.attacks.0.count=[0, 2]'"};
+	for (size_t i = 0; i < 3; i++) {
+		char line[400];
+		snprintf(line, sizeof(line), command, options[i]);
+		expect(line, i < 2 ? 0 : 1, NULL);
+	}
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);
 
 TEST(a_default_figure_tells_throughput_from_capacity)
