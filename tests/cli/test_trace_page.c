@@ -107,6 +107,8 @@ TEST(a_violation_leads_to_its_message_and_is_no_election)
 		"validators: 4\nprotocol: pbft\nnetwork: {latency: 10 ms}\nworkload: requests\nstop: {items: 3, time: 100 ms}\n"
 		"attacks: [{kind: equivocate, nodes: [0, 1]}]\n");
 	expect_display("v.yaml --from '1 ms'", "violations()", "result: each leads to commit,the end; 0 black pixels<");
+	expect_display("v.yaml --from '1 ms'", "opening()",
+		"have decided on different batches at instance 1, which violates agreement.; no digest; an axis<");
 }
 
 /* The gateways of `readings` repeat their requests during the election. */

@@ -27,6 +27,18 @@ function violations() {
 	return `each leads to ${[...new Set(kinds)]}; ${black.length} black pixels`;
 }
 
+/* The first sentence, and whether the overview has labels below its slider. */
+function opening() {
+	const canvas = element('overview');
+	const labels = canvas.getContext('2d').getImageData(0, canvas.height - 14, canvas.width, 14).data;
+	const has_digest = /[0-9a-f]{16}/.test(element('finding').textContent + element('what').textContent);
+	return [
+		element('finding').textContent,
+		has_digest ? 'a digest' : 'no digest',
+		labels.some(value => value > 0) ? 'an axis' : 'no axis'
+	].join('; ');
+}
+
 function timeouts(n_of_protocol) {
 	const marks = events.map(mark_of);
 	const n_wrong = marks.filter(mark => mark === 'timeout').length - n_of_protocol;
@@ -75,4 +87,4 @@ function before_cut() {
 	return element('steps').textContent.includes('add --from') ? 'names the options' : 'silent';
 }
 
-Object.assign(window, {violations, timeouts, views_at, decision, names_of_decision, before_cut});
+Object.assign(window, {violations, opening, timeouts, views_at, decision, names_of_decision, before_cut});
