@@ -28,7 +28,7 @@ bool html_svg(FILE *out, const char *path, const char *prefix, const char *class
 
 /* `points` has a cell for each point. The table fills it with one KPI after another. O(KPIs * rows). */
 
-/* Writes the swept keys, the verdicts, and the KPIs of `synod run` and of default panels, with their caveats. */
+/* Writes the swept keys, the verdicts, and the KPIs of claims, `synod run` and default panels, with caveats and meanings. */
 void report_table(FILE *out, struct pivot *points, const struct report_request *request);
 
 #endif
