@@ -549,4 +549,12 @@ TEST(effect_refuses_what_has_no_answer)
 	expect("$SYNOD effect s.yaml --without faults.0 --strict", 2, "--strict needs --defaults");
 	expect("$SYNOD effect s.yaml --defaults --kpi latenzy_mean_s", 2, "did you mean `latency_mean_s`");
 }
+TEST(the_legend_has_the_assumptions_of_jobs_and_uptime)
+{
+	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: jobs, lazy: 0.3}\nstop: {items: 5}\n");
+	only_first_says("--set workload.verify=rating", "--set workload.verify=copies", "`workload.plausible` 50");
+	only_first_says("--set workload.verify=spot-check", "--set workload.verify=rating", "`workload.checks` 0.2");
+	only_first_says("--set workload=uptime", "--set workload=uptime --set scorer=latency", "`scorer` latency");
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);
