@@ -7,8 +7,18 @@ multiplied by four. The note is true if one of these values moves the mean of it
 1. At least nine of ten notes are true.
 2. There is a note for at least every fourth case, since silence would also meet the first rule.
 
+Three notes give advice, which further cases follow whether the note appears or not. The advice must help in nine of ten
+appearances, and appear in half of the cases where it helps. N cases are drawn for each.
+
+- Under a weak attack, another `scorer.threshold` helps if the scorer then accepts at most half of the false
+  predictions and rejects at most a tenth of the honest ones, while it accepted more than half by default.
+- If a training ends with a higher loss than it began with, a lower `workload.rate` helps if it ends this, and costs at
+  most two points of accuracy. If the note advises `aggregator: mean` first, the case follows it.
+- Under a partition, naming `view_timeout` helps if a quarter of it shortens the outage by a tenth.
+
 Usage: test_blame.py [N [FIRST]]. $SYNOD is the program."""
 import json
+import math
 import os
 import random
 import re
@@ -19,6 +29,7 @@ import tempfile
 from studies import draw_between
 
 PROTOCOLS = ["raft", "pbft", "raft", "pbft", "hotstuff", "tendermint"]
+LOSS_ROSE = "above that of the untrained model"
 KPIS_BY_WORDS = {"of the latency waited": ["latency_mean_s"], "about as long as": ["latency_mean_s", "outage_max_s"],
                  "of the messages": ["messages_per_item"], "of the items were closed": ["mae"], "honest work": ["mae"],
                  "room in the batches": ["latency_mean_s"], "of the windows": ["availability"]}
@@ -43,15 +54,20 @@ def draw(case):
             "workload": workload | {"arrivals": f"{draw_between(rng, 5, 40)} /s"}, "stop": {"arrivals": "12 s"}}
 
 
-def run(scenario, *options):
-    """Returns the means of the KPIs, which are empty if the scenario is refused, and the notes."""
+def run_points(scenario, *options):
+    """Returns the means of the KPIs for each point, of which a refused scenario has none, and the notes."""
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         json.dump(scenario, file)
         file.flush()
         done = subprocess.run([os.environ["SYNOD"], "run", file.name, "-q", "-j", "1", "--json", *options],
                               capture_output=True, text=True, env=os.environ | {"COLUMNS": "999"})
     assert done.returncode in (0, 1) or (options and done.returncode == 2), f"{done.stderr}\n{json.dumps(scenario)}"
-    return json.loads(done.stdout)["rows"][0] if done.stdout else {}, done.stderr
+    return json.loads(done.stdout)["rows"] if done.stdout else [], done.stderr
+
+
+def run(scenario, *options):
+    rows, notes = run_points(scenario, *options)
+    return rows[0] if rows else {}, notes
 
 
 def scaled(value, factor):
@@ -67,7 +83,75 @@ def largest_move(scenario, usual, kpis, key, value):
     return max((abs(after / before - 1) for before, after in pairs if before and after is not None), default=0)
 
 
-def main(n="60", first="0"):
+def mean(row, kpi):
+    value = row.get(kpi, {}).get("mean")
+    return math.nan if value is None else value
+
+
+def try_threshold(rng):
+    """Like the next two functions, it returns a scenario, whether the note appears, and whether its advice helps."""
+    scenario = {"seed": rng.randrange(10**6), "validators": rng.choice([7, 10, 13]), "protocol": "central",
+                "workload": {"kind": "dimweight", "quorum": "n"}, "stop": {"items": 100},
+                "scorer": rng.choice(["mad", "z-score", "iqr", "isolation", "reputation", "learned"]),
+                "attacks": [{"count": rng.randint(1, 2)} | rng.choice([
+                    {"kind": "gradient", "epsilon": draw_between(rng, .002, .05)},
+                    {"kind": "targeted", "threshold": 0, "factor": 1 + draw_between(rng, .005, .2)}])]}
+    usual, notes = run(scenario)
+    keys = {"scorer.threshold": [percent / 100 for percent in range(35, 100, 5)]}
+    if scenario["scorer"] == "reputation":  # synod refuses a threshold above the initial reputation, and says so
+        keys["scorer.initial"] = [max(threshold, .5) for threshold in keys["scorer.threshold"]]
+    others = run_points(scenario | {"zip": keys})[0] if mean(usual, "false_accept_rate") > .5 else []
+    helps = any(mean(other, "false_accept_rate") <= .5 and mean(other, "honest_reject_rate") <= .1 for other in others)
+    return scenario, "accepts most of the attackers' values" in notes, helps
+
+
+def try_training(rng):
+    rate = rng.choice([.2, draw_between(rng, 2, 50)])
+    scenario = {"seed": rng.randrange(10**6), "validators": rng.choice([7, 10]), "protocol": "raft",
+                "aggregator": rng.choice(["krum", "krum", "multi-krum", "median", "trimmed-mean", "mean"]),
+                "workload": {"kind": "fltrain", "quorum": "n", "rounds": 60, "evaluate_every": 60, "rate": rate,
+                             "model": rng.choice(["logistic", "logistic", "mlp"]),
+                             "shards": rng.choice(["equal", "sorted", {"kind": "dirichlet", "alpha": .1}])}}
+    usual, notes = run(scenario)
+
+    def mends(changed):
+        other, other_notes = run(changed)
+        return LOSS_ROSE not in other_notes and mean(other, "accuracy") >= mean(usual, "accuracy") - .02
+
+    if LOSS_ROSE not in notes:
+        return scenario, False, False
+    steps = [scenario | {"workload": scenario["workload"] | {"rate": rate / divisor}} for divisor in (16, 4, 64)]
+    if "`aggregator: mean`" in notes:
+        steps = [step | {"aggregator": "mean"} for step in [scenario] + steps]
+    return scenario, True, any(map(mends, steps))
+
+
+def try_partition(rng):
+    n, protocol = rng.choice([4, 7]), rng.choice(["pbft", "hotstuff"])
+    scenario = {"seed": rng.randrange(10**6), "replications": 2, "validators": n, "protocol": {"kind": protocol},
+                "network": {"latency": f"{draw_between(rng, 5, 50)} ms"}, "stop": {"arrivals": "12 s"},
+                "workload": {"kind": "requests", "clients": 4, "arrivals": "10 /s"},
+                "faults": [{"kind": "partition", "groups": [rng.sample(range(n), rng.choice([1, n // 2]))],
+                            "from": "2 s", "lasts": f"{draw_between(rng, .5, 6)} s"}]}
+    usual, notes = run(scenario)
+    hasty = run(scenario, "--set", "protocol.view_timeout=250ms")[0]
+    helps = mean(hasty, "outage_max_s") <= .9 * mean(usual, "outage_max_s")
+    return scenario, "the default `protocol.view_timeout`" in notes, helps
+
+
+def advice_fails(try_case, cases):
+    n_appears = n_helps = n_both = 0
+    for case in cases:
+        scenario, appears, helps = try_case(random.Random(case))
+        n_appears, n_helps, n_both = n_appears + appears, n_helps + helps, n_both + (appears and helps)
+        if appears and not helps:
+            print(f"case {case}: the advice does not help: {json.dumps(scenario)}", flush=True)
+    print(f"{try_case.__name__}: the advice helps in {n_both} of its {n_appears} appearances, "
+          f"and appears in {n_both} of the {n_helps} cases where it helps")
+    return n_both == 0 or n_both < .9 * n_appears or n_both < .5 * n_helps
+
+
+def main(n="200", first="0"):
     n_notes = n_false = 0
     for case in range(int(first), int(first) + int(n)):
         scenario = draw(case)
@@ -81,7 +165,9 @@ def main(n="60", first="0"):
                 print(f"case {case}: {words} `{key}`, but it moves {kpis[0]} by {moved:.1%}: {json.dumps(scenario)}",
                       flush=True)
     print(f"{n_notes - n_false} of {n_notes} notes in {n} cases are true")
-    return n_false > .1 * n_notes or 4 * n_notes < int(n)
+    cases = range(int(first), int(first) + int(n))
+    failures = [advice_fails(try_case, cases) for try_case in (try_threshold, try_training, try_partition)]
+    return n_false > .1 * n_notes or 4 * n_notes < int(n) or any(failures)
 
 
 if __name__ == "__main__":

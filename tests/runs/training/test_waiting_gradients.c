@@ -64,6 +64,14 @@ TEST(a_crashed_follower_hardly_slows_the_default_training)
 	}
 }
 
+TEST(krum_on_sorted_labels_is_told_to_try_the_mean)
+{
+	static const char text[] = "validators: 7\nprotocol: raft\naggregator: %s\n"
+							   "workload: {kind: fltrain, shards: sorted, rounds: 30, quorum: n}\n";
+	assert_true(has_note(run_text(text, "krum"), "compare with `aggregator: mean`"));
+	assert_false(has_note(run_text(text, "mean"), "without any attacker"));
+}
+
 TEST(the_advice_on_a_rising_loss_follows_its_cause)
 {
 	static const char text[] = "validators: 4\nprotocol: %s\naggregator: %s\nattacks: [%s]\nworkload: {kind: fltrain, "

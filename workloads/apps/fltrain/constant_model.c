@@ -70,6 +70,15 @@ static bool has_old_gradients(const struct fl_nodes *training)
 	return training->age_sum > OLD_MEAN * training->n_counted;
 }
 
+/* A robust aggregator takes the gradients of a rare class for outliers, so the model never learns this class at any rate. */
+static bool has_lost_class(const struct fl_nodes *training)
+{
+	const struct data_settings *data = &training->shared->data.settings;
+	const struct spread_kind *spread = (const void *)data->shards.plugin;
+	const bool is_skewed = data->shards_by != NULL || spread->how != SPREAD_EQUAL;
+	return is_skewed && !training->shared->is_mean && training->evaluation.worst == 0;
+}
+
 /* The step that most likely mends a training without attackers. `usual`: that for a training without a special cause. */
 static const char *advice_for(const struct fl_nodes *training, const char *usual)
 {
@@ -83,6 +92,10 @@ static const char *advice_for(const struct fl_nodes *training, const char *usual
 	}
 	if (plugin_declares(&training->shared->aggregator, "clips to a radius")) {
 		return "check `workload.rate`, or raise `aggregator.tau`, which also clips the honest updates";
+	}
+	if (has_lost_class(training)) {
+		return "the nodes' data differ, and the aggregator may discard the gradients of whole classes, so compare with "
+			   "`aggregator: mean` before you change `workload.rate`";
 	}
 	return usual;
 }
