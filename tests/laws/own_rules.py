@@ -180,7 +180,7 @@ def outcome(case):
         if summary in ("sum", "max"):
             pairs.append((run[column], result["series"][column].agg(summary)))
         has_gaps = summary == "mean" and expected[name].isna().any()
-        has_note = any(note.startswith(f"`{column}` leaves out") for note in result.notes)
+        has_note = any("recorded no value" in note and f"`{column}`" in note for note in result.notes)
         if has_gaps != has_note or not all(numpy.allclose(*pair, 1e-5, 1e-7, equal_nan=True) for pair in pairs):
             wrong.append(column)
     if wrong:
