@@ -120,7 +120,7 @@ TEST(a_default_deadline_that_discards_honest_reports_is_named)
 	expect_note("", note, false);
 	expect_note("--set network.loss=0.3", note, true);
 	expect_note("--set network.loss=0.3 --set workload.deadline=2s", note, false);
-	expect_note("--set predictor.cost=5s --set stop.items=1", note, true);
+	expect_note("--set predictor.cost=5s --set stop.items=1", note, false); /* it waits for the model */
 	expect_note("--set protocol=none --set workload.client_timeout=10ms --set network.latency=20ms", note, true);
 }
 
