@@ -56,8 +56,8 @@ static const char *text_of(const struct time_cells *cells, size_t row, char room
 
 static bool is_gap(const struct time_cells *cells, size_t row)
 {
-	const struct name_list none = {0};
-	return cells->request->gaps && cell_is_missing(cells->table, row, cells->request->columns[0], &none, false);
+	const struct name_list of_pandas = {1, (const char *const[]){"NaT"}};
+	return cells->request->gaps && cell_is_missing(cells->table, row, cells->request->columns[0], &of_pandas, false);
 }
 
 __attribute__((format(printf, 3, 4))) static bool refuse(

@@ -81,9 +81,9 @@ def ratio_on_series(case):
     rng = random.Random(f"series {case}")
     header, rows = ["date", "x", "z", "target"], draw_series(rng)
     empty = rng.sample(range(len(rows)), rng.choice([0, 1, 4]))
-    saved = [["" if i in empty else row[0], *row[1:]] for i, row in enumerate(rows)]
+    saved = [[["", "NaT"][case % 2] if i in empty else row[0], *row[1:]] for i, row in enumerate(rows)]
     clean, (attacked,) = errors(header, saved[::rng.choice([1, -1])])
-    expected, _ = errors(header, [row for row in saved if row[0]])
+    expected, _ = errors(header, [row for i, row in enumerate(rows) if i not in empty])
     assert clean == expected, f"series {case}: the error is {clean}, but {expected} for the tidy table"
     if attacked < .99 * clean:
         print(f"series {case}: the attack lowers the median's error from {clean:.4g} to {attacked:.4g}")
