@@ -14,7 +14,7 @@ void cautions_find(const struct scenario *scenario, const struct tree *root, cau
 void fewer_faults_caution(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
 
-/* voters.c: warns of a table's unused sources, and of voters without a protocol. */
+/* voters.c: warns of a table's unused sources, of sources in `heard_by`, and of voters without a protocol. */
 void voters_caution(const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
 
 /* slow_training.c */
