@@ -424,6 +424,10 @@ static int64_t refuse_empty(const struct block *runs, const struct table_schema 
 	}
 	char values[240];
 	list_values(runs, schema, column, rows, n, values);
+	if (strcmp(condition, "voters=n") == 0 && schema->columns[column].type == COLUMN_INT) {
+		snprintf(
+			values, sizeof(values), "; the runs store a swept `n` as the number of validators, so write that number");
+	}
 	const char *unit = schema->columns[column].unit;
 	bool bare = false;
 	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]) && unit != NULL; i++) {
