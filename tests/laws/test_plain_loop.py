@@ -3,7 +3,7 @@
 
 A scorer or aggregator in Python gives the scores and values of one pass over the recorded reports, wherever it keeps
 its state, and whichever calls synod makes that decide nothing. If replicas may differ in their reports or in the order
-of the items, a note may stand for this equality. Each number also draws a case of own_rules.py, on own KPIs and
+of the items, a note may stand for this equality. The first numbers also draw cases of own_rules.py, on own KPIs and
 features. SYNOD_PACKAGE names the folder with another release's package.
 """
 import itertools
@@ -55,6 +55,7 @@ HOMES = {
 HIDDEN_CALLS = "shift", "adaptive", "deviation", "rewards"
 COMBINATIONS = list(itertools.product(STEPS, HOMES, ("none", "raft", "pbft"), HIDDEN_CALLS))
 random.Random(1).shuffle(COMBINATIONS)
+N_CASES = 2 * len(COMBINATIONS)
 
 
 def defined(case, text, is_module):
@@ -148,8 +149,10 @@ if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as folder:
         os.chdir(folder)
         sys.path.append(folder)
-        verdicts = [outcome(case) for case in cases(2 * len(COMBINATIONS))]
-        own_verdicts, reorganisations = zip(*map(own_rules.outcome, cases(2 * len(COMBINATIONS))))
+        numbers = cases(N_CASES)
+        verdicts = [outcome(case) for case in numbers]
+        n_own = max(len(numbers) * len(own_rules.COMBINATIONS) // N_CASES, 1)  # the full count tries each once
+        own_verdicts, reorganisations = zip(*map(own_rules.outcome, numbers[:n_own]))
     verdicts += own_verdicts
     n_failed = sum(one.startswith("FAILS") for one in verdicts)
     print(f"{n_failed} of {len(verdicts)} cases fail, and {verdicts.count('noted')} differ with a note; "
