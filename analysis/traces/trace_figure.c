@@ -621,6 +621,9 @@ static void set_text(struct trace_figure *trace, char title[400], char caption[4
 	const char *caveat = run->protocol->caveat;
 	int n = snprintf(caption, 400, "%.60s%s%s%s, %u validators", name, caveat ? " (" : "", caveat ? caveat : "",
 		caveat ? ")" : "", run->n_validators);
+	if (scenario_n_voters(run->scenario) < run->n_validators) {
+		n += snprintf(caption + n, 400 - (size_t)n, " (%u with a vote)", scenario_n_voters(run->scenario));
+	}
 	if (run->run > 0) {
 		n += snprintf(caption + n, 400 - (size_t)n, ", run %" PRIu64 " (point %" PRIu64 ", replication %" PRIu64 ")",
 			run->run, run->point, run->replication);
