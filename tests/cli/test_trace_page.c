@@ -176,6 +176,14 @@ TEST(a_page_names_the_time_that_it_covers)
 	expect_display("d.yaml --from '0.5 ms'", call, "cover only the time from 0.5 ms.");
 }
 
+TEST(a_page_names_the_attackers_of_predictions)
+{
+	write_file("f.yaml",
+		"validators: 4\nprotocol: raft\nworkload: dimweight\nstop: {items: 1}\n"
+		"attacks: [{kind: random, nodes: [2]}, {kind: honest, nodes: [3]}]\n");
+	expect_display("f.yaml", "element('about').textContent", "Attackers control the predictions of v2. ");
+}
+
 TEST(an_item_without_a_value_is_not_called_decided)
 {
 	write_file("e.yaml",
