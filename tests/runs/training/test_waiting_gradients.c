@@ -68,8 +68,12 @@ TEST(krum_on_sorted_labels_is_told_to_try_the_mean)
 {
 	static const char text[] = "validators: 7\nprotocol: raft\naggregator: %s\n"
 							   "workload: {kind: fltrain, shards: sorted, rounds: 30, quorum: n}\n";
-	assert_true(has_note(run_text(text, "krum"), "compare with `aggregator: mean`"));
-	assert_false(has_note(run_text(text, "mean"), "without any attacker"));
+	struct outcome *outcome = run_text(text, "krum");
+	assert_true(has_note(outcome, "compare with `aggregator: mean`"));
+	assert_run(outcome, "completed", "rounds = 30");
+	outcome = run_text(text, "mean");
+	assert_false(has_note(outcome, "without any attacker"));
+	assert_run(outcome, "completed", "rounds = 30");
 }
 
 TEST(the_advice_on_a_rising_loss_follows_its_cause)
