@@ -58,8 +58,8 @@ const struct kpi_table accuracy_kpis = {
 		{KPI(SHARE, "corruption_rate", "corrupted decisions", corruption_rate), .importance = KPI_OUTCOME,
 			.share_of = "decided", .shown = {.heading = "corrupted", .decimals = 4},
 			.help =
-				"share of decisions with abs(value - truth) > tolerance * abs(truth); `vector`: the error must also "
-				"exceed three standard deviations of a validator's noise, and in `readings` `max_error`. A vector is judged by "
+				"share of decisions with abs(value - truth) > tolerance * abs(truth). The error must also exceed `max_error` in "
+				"`readings`, and three standard deviations of a validator's noise in `vector`. A vector is judged by "
 				"the mean of its numbers, in which their errors can cancel"},
 		{0}},
 	.view = VIEW_CLIENTS,
