@@ -17,6 +17,8 @@ TEST(a_wrong_value_has_its_cause)
 {
 	expect(WORST, 0, "The quorum.");
 	expect(WORST "--set workload.quorum=n", 0, "within this bound");
+	expect(WORST "--set 'workload={kind: readings, quorum: n, data: {kind: walk, noise: 50}, max_error: 0}' | xargs", 0,
+		"shift the aggregate. The attack need not be the reason");
 	expect(WORST "--set attacks.0.count=4", 0, "Too many attackers.");
 	expect(WORST "--set workload.quorum=n --set aggregator=mean --set scorer=z-score", 0, "The scorer's mistake.");
 	expect(WORST "--set attacks.0.count=5 --set aggregator=mean --set scorer=mad", 0, "Too many attackers.");
