@@ -76,6 +76,16 @@ TEST(krum_on_sorted_labels_is_told_to_try_the_mean)
 	assert_run(outcome, "completed", "rounds = 30");
 }
 
+/* Too high a rate loses classes too. */
+TEST(a_collapsed_model_is_told_to_lower_its_rate_first)
+{
+	struct outcome *outcome = run_text(
+		"validators: 7\nprotocol: raft\naggregator: median\nworkload: {kind: fltrain, "
+		"quorum: n, rounds: 30, rate: 10, model: mlp, shards: {kind: dirichlet, alpha: 1}}\n");
+	assert_true(has_note(outcome, "untrained model: lower `workload.rate`"));
+	assert_run(outcome, "completed", "rounds = 30");
+}
+
 TEST(the_advice_on_a_rising_loss_follows_its_cause)
 {
 	static const char text[] = "validators: 4\nprotocol: %s\naggregator: %s\nattacks: [%s]\nworkload: {kind: fltrain, "

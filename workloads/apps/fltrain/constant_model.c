@@ -93,11 +93,22 @@ static const char *advice_for(const struct fl_nodes *training, const char *usual
 	if (plugin_declares(&training->shared->aggregator, "clips to a radius")) {
 		return "check `workload.rate`, or raise `aggregator.tau`, which also clips the honest updates";
 	}
+	return usual;
+}
+
+/* `has_collapsed`: the model has diverged, or is hardly better than a constant one. Too high a rate does this too, and then
+ * loses classes under any aggregator. */
+static const char *advice_on_risen_loss(const struct fl_nodes *training, bool has_collapsed)
+{
+	if (has_lost_class(training) && has_collapsed) {
+		return "lower `workload.rate`, and try it with `aggregator: mean` too, since the nodes' data differ, and a robust "
+			   "aggregator may discard the gradients of whole classes";
+	}
 	if (has_lost_class(training)) {
 		return "the nodes' data differ, and the aggregator may discard the gradients of whole classes, so compare with "
-			   "`aggregator: mean` before you change `workload.rate`";
+			   "`aggregator: mean`";
 	}
-	return usual;
+	return training->n_honest_stale > 0 ? "raise `workload.quorum`, or lower `workload.rate`" : "lower `workload.rate`";
 }
 
 void constant_model_remark(struct outside *outside, const struct fl_nodes *training)
@@ -120,8 +131,9 @@ void constant_model_remark(struct outside *outside, const struct fl_nodes *train
 	}
 	const double first_loss = training->shared->first->version->evaluation.loss;
 	if (isfinite(first_loss) && !(training->evaluation.loss <= first_loss + ROUNDING * fabs(first_loss))) {
-		const bool lacks_nodes = training->n_honest_stale > 0;
-		const char *usual = lacks_nodes ? "raise `workload.quorum`, or lower `workload.rate`" : "lower `workload.rate`";
+		const bool has_collapsed = loss_has_diverged(first_loss, training->evaluation.loss) ||
+			training->evaluation.accuracy < accuracy + NEAR_CONSTANT;
+		const char *usual = advice_on_risen_loss(training, has_collapsed);
 		outside_add_note(outside, NOTE("loss-rose", advice_for(training, usual)));
 		return;
 	}

@@ -160,7 +160,9 @@ extern const struct kpi_table fltrain_kpis[];
 extern const struct table fltrain_tables[];
 enum { SERIES_COLUMNS = 3 };
 extern const struct column fltrain_series[SERIES_COLUMNS + 1];
-/* Marks the run as diverged if the last loss is far above that of the untrained model, or NaN. */
+/* Is the last loss far above that of the untrained model, or NaN? */
+bool loss_has_diverged(double first, double last);
+/* Marks the run as diverged if its loss has. */
 void judge_divergence(struct outside *outside, double first, double last);
 void fltrain_report(struct outside *outside, void *state);
 /* Returns the number of rounds that were closed before `until`. */
