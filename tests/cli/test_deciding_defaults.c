@@ -121,6 +121,26 @@ TEST(a_timeout_is_named_if_waits_are_about_as_long)
 	expect("cat said", 0, "100 % of the runs had an outage or a latency about as long as");
 }
 
+/* Each fault ends as the view changes. A shorter timeout only helps if a quorum stays connected meanwhile. */
+TEST(the_timeout_is_blamed_only_if_a_quorum_remains)
+{
+	static const struct {
+		const char *fault;
+		int status;
+	} cases[] = {{"crash, nodes: leader", 0}, {"partition, groups: [[0]]", 0}, {"partition, groups: [[1, 2, 3]]", 0},
+		{"isolate, nodes: [0]", 0}, {"crash, nodes: [0, 1]", 1}, {"partition, groups: [[0, 1]]", 1}};
+	write_file("q.yaml",
+		"validators: 4\nprotocol: pbft\nnetwork: {latency: 20 ms}\nstop: {arrivals: 6 s}\n"
+		"workload: {kind: requests, clients: 4, arrivals: 10 /s}\n");
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		char command[200];
+		snprintf(command, sizeof(command),
+			"$SYNOD run q.yaml --set 'faults=[{kind: %s, from: 2 s, lasts: 1.5 s}]' | xargs | grep 'note:.*view_timeout'",
+			cases[i].fault);
+		expect(command, cases[i].status, NULL);
+	}
+}
+
 /* All validators of QBFT learn of a request at once. The backups of PBFT learn of it when the client repeats it. */
 TEST(a_timeout_of_clients_is_named_only_if_the_proposer_lacked_the_request)
 {
