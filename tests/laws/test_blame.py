@@ -7,16 +7,18 @@ multiplied by four. The note is true if one of these values moves the mean of it
 1. At least nine of ten notes are true.
 2. There is a note for at least every fourth case, since silence would also meet the first rule.
 
-Three notes give advice, which further cases follow whether the note appears or not. The advice must help in nine of ten
+Four notes give advice, which further cases follow whether the note appears or not. The advice must help in nine of ten
 appearances, and appear in half of the cases where it helps. N cases are drawn for each.
 
 - Under a weak attack, another `scorer.threshold` helps if the scorer then accepts at most half of the false
   predictions and rejects at most a tenth of the honest ones, while it accepted more than half by default.
 - If a training ends with a higher loss than it began with, a lower `workload.rate` helps if it ends this, and costs at
-  most two points of accuracy. If the note advises `aggregator: mean` first, the case follows it.
+  most two points of accuracy. The same holds for `aggregator: mean`. If the note advises both, the case may take both.
 - Under a partition, naming `view_timeout` helps if a quarter of it shortens the outage by a tenth.
+- If a tenth of the decisions are corrupted, a run without attackers helps if it has over half as many corrupted ones.
 
 Usage: test_blame.py [N [FIRST]]. $SYNOD is the program."""
+import functools
 import json
 import math
 import os
@@ -89,7 +91,7 @@ def mean(row, kpi):
 
 
 def try_threshold(rng):
-    """Like the next two functions, it returns a scenario, whether the note appears, and whether its advice helps."""
+    """Each `try_` function returns a scenario, whether the note appears, and whether its advice helps."""
     scenario = {"seed": rng.randrange(10**6), "validators": rng.choice([7, 10, 13]), "protocol": "central",
                 "workload": {"kind": "dimweight", "quorum": "n"}, "stop": {"items": 100},
                 "scorer": rng.choice(["mad", "z-score", "iqr", "isolation", "reputation", "learned"]),
@@ -105,25 +107,42 @@ def try_threshold(rng):
     return scenario, "accepts most of the attackers' values" in notes, helps
 
 
-def try_training(rng):
+@functools.cache
+def train(seed):
+    """Returns the results of the next two functions, which share their runs."""
+    rng = random.Random(seed)
     rate = rng.choice([.2, draw_between(rng, 2, 50)])
-    scenario = {"seed": rng.randrange(10**6), "validators": rng.choice([7, 10]), "protocol": "raft",
+    scenario = {"seed": seed, "validators": rng.choice([7, 10]), "protocol": "raft",
                 "aggregator": rng.choice(["krum", "krum", "multi-krum", "median", "trimmed-mean", "mean"]),
                 "workload": {"kind": "fltrain", "quorum": "n", "rounds": 60, "evaluate_every": 60, "rate": rate,
                              "model": rng.choice(["logistic", "logistic", "mlp"]),
-                             "shards": rng.choice(["equal", "sorted", {"kind": "dirichlet", "alpha": .1}])}}
+                             "shards": rng.choice(["equal", "sorted", {"kind": "dirichlet", "alpha": .1},
+                                                   {"kind": "dirichlet", "alpha": 1}])}}
     usual, notes = run(scenario)
+    advice = "".join(re.findall(f"{LOSS_ROSE}.*", notes))
+    lowers, averages = "lower `workload.rate`" in advice, "`aggregator: mean`" in advice
 
-    def mends(changed):
-        other, other_notes = run(changed)
-        return LOSS_ROSE not in other_notes and mean(other, "accuracy") >= mean(usual, "accuracy") - .02
+    @functools.cache
+    def mends(with_lower_rate, with_mean):
+        for divisor in (16, 4, 64) if with_lower_rate else (1,):
+            changed = scenario | {"workload": scenario["workload"] | {"rate": rate / divisor}}
+            other, other_notes = run(changed | {"aggregator": "mean"} if with_mean else changed)
+            if LOSS_ROSE not in other_notes and mean(other, "accuracy") >= mean(usual, "accuracy") - .02:
+                return True
+        return False
 
-    if LOSS_ROSE not in notes:
-        return scenario, False, False
-    steps = [scenario | {"workload": scenario["workload"] | {"rate": rate / divisor}} for divisor in (16, 4, 64)]
-    if "`aggregator: mean`" in notes:
-        steps = [step | {"aggregator": "mean"} for step in [scenario] + steps]
-    return scenario, True, any(map(mends, steps))
+    if not advice:
+        return (scenario, False, False), (scenario, False, False)
+    return ((scenario, lowers, mends(True, False) or (lowers and averages and mends(True, True))),
+            (scenario, averages, mends(lowers and averages, True)))
+
+
+def try_lower_rate(rng):
+    return train(rng.randrange(10**6))[0]
+
+
+def try_mean(rng):
+    return train(rng.randrange(10**6))[1]
 
 
 def try_partition(rng):
@@ -137,6 +156,27 @@ def try_partition(rng):
     hasty = run(scenario, "--set", "protocol.view_timeout=250ms")[0]
     helps = mean(hasty, "outage_max_s") <= .9 * mean(usual, "outage_max_s")
     return scenario, "the default `protocol.view_timeout`" in notes, helps
+
+
+def try_honest_errors(rng):
+    n = rng.choice([7, 10])
+    scenario = {"seed": rng.randrange(10**6), "validators": n, "protocol": "central", "stop": {"items": 100},
+                "workload": {"kind": "dimweight", "quorum": "n", "volumetric": rng.choice(["on", "off"])},
+                "predictor": rng.choice([{"kind": "ridge", "lambda": draw_between(rng, 1, 1e4)},
+                                         {"kind": "linear", "train": 20, "label_noise": draw_between(rng, .1, 3)}]),
+                "aggregator": rng.choice(["mean", "median", "trimmed-mean", "krum"]),
+                "scorer": rng.choice(["none", "mad", "z-score"]),
+                "attacks": [{"kind": rng.choice(["random", "targeted", "gradient"]), "count": rng.randint(1, n // 3)}]}
+    if rng.random() < .3:  # a leader may pick the readings that suit it
+        liar = {"kind": "targeted", "nodes": [0], "offset": draw_between(rng, .2, 5)}
+        del scenario["predictor"]
+        scenario |= {"protocol": "raft", "aggregator": rng.choice(["mean", "median"]), "scorer": "none",
+                     "attacks": [liar] + rng.choice([[], [{"kind": "pick-reports", "nodes": [0]}]]),
+                     "workload": {"kind": "readings", "data": {"kind": "walk", "noise": 1}, "tolerance": 0,
+                                  "quorum": rng.choice([3, "auto"]), "max_error": draw_between(rng, .2, 1.5)}}
+    usual, notes = run(scenario)
+    attacked, honest = mean(usual, "corruption_rate"), mean(run(scenario | {"attacks": []})[0], "corruption_rate")
+    return scenario, "honest errors cause most" in notes, attacked >= .1 and honest > attacked / 2
 
 
 def advice_fails(try_case, cases):
@@ -166,7 +206,8 @@ def main(n="200", first="0"):
                       flush=True)
     print(f"{n_notes - n_false} of {n_notes} notes in {n} cases are true")
     cases = range(int(first), int(first) + int(n))
-    failures = [advice_fails(try_case, cases) for try_case in (try_threshold, try_training, try_partition)]
+    tries = try_threshold, try_lower_rate, try_mean, try_partition, try_honest_errors
+    failures = [advice_fails(try_case, cases) for try_case in tries]
     return n_false > .1 * n_notes or 4 * n_notes < int(n) or any(failures)
 
 
