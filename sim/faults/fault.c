@@ -269,7 +269,6 @@ bool fault_forges(const struct plugin_value *fault)
 	return fault->plugin == &fault_rule.plugin && ((const struct fault_rule *)fault->settings)->action == RULE_REPLACE;
 }
 
-/* A validator that restarts has missed the messages of its outage. A stalled disk only holds messages back. */
 static size_t n_outside_largest_group(const struct node_groups *groups, size_t n)
 {
 	size_t n_listed = 0, n_outside = n;
@@ -296,6 +295,7 @@ size_t fault_n_taken(const struct plugin_value *fault, size_t n)
 	return n;
 }
 
+/* A validator that restarts has missed the messages of its outage. A stalled disk only holds messages back. */
 bool fault_loses_messages(const struct plugin_value *fault)
 {
 	const struct fault_common *common = fault->settings;
