@@ -45,7 +45,12 @@ struct protocol_traits {
 	const char *keeping_setting;
 	/* If all validators propose at once: have this one's blocks been full for most of the run? NULL: not known. */
 	bool (*has_full_blocks)(const struct node *node);
+	/* With `voters`, a source sends each report to all voters with REQUEST_TO_ALL. */
+	bool hears_sources_directly;
 };
+
+/* A flag of a request: its sender gives it to all voters, so none passes it on. Its body is a batch with just this request. */
+#define REQUEST_TO_ALL (1 << 9)
 
 /* A flag of a request: another validator will propose it. The receiver takes its turns until the request is executed, but
  * neither proposes the request nor replies to this message. */
