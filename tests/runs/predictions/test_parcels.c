@@ -267,6 +267,21 @@ TEST(sensors_differ)
 	assert_true(best > 0 && sum > 2 * best);
 }
 
+/* True claims let `inverse-variance` gain that factor. In 1.6, all sensors claimed the same error. */
+TEST(poor_sensors_claim_their_errors)
+{
+#define UNEQUAL_SENSORS \
+	"protocol: central\nworkload: {kind: dimweight, quorum: n, sensor_spread: 1}\naggregator: inverse-variance\n"
+	double weighted[RUNS], old[RUNS], sum = 0, old_sum = 0;
+	measure(UNEQUAL_SENSORS, "mae", weighted);
+	measure(UNEQUAL_SENSORS "defaults: 1.6\n", "mae", old);
+	for (size_t r = 0; r < RUNS; r++) {
+		sum += weighted[r];
+		old_sum += old[r];
+	}
+	assert_true(sum > 0 && 2 * sum < old_sum);
+}
+
 /* Money, disputes of all kinds, lies and a crash, under each sort of order. */
 TEST(everywhere)
 {
