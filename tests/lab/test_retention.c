@@ -25,6 +25,9 @@ static const char *const scenarios[] = {
 	"faults: [{kind: crash, nodes: leader, from: 2 s, until: 6 s}, {kind: crash, nodes: [3], from: 8 s, until: 9 s}]\n",
 	"validators: 4\nprotocol: pbft\nstop: {items: 1500%s}\nnetwork: {" PEAKS "}\n"
 	"workload: {kind: dimweight, arrivals: {kind: poisson, rate: 300 /s}}\n",
+	/* Sources need no old blocks. */
+	"validators: 12\nvoters: 4\nprotocol: jolteon\nstop: {items: 1500%s}\nnetwork: {" PEAKS "}\nworkload: dimweight\n",
+	"validators: 12\nvoters: 4\nprotocol: none\nstop: {items: 1500%s}\nnetwork: {" PEAKS "}\nworkload: dimweight\n",
 	"validators: 7\nprotocol: mysticeti\nstop: {items: 9000%s}\nnetwork: {" PEAKS "}\n"
 	"workload: {kind: requests, clients: 7, outstanding: 2}\n",
 	"validators: 4\nprotocol: mysticeti\nstop: {items: 9000%s}\nnetwork: {loss: 0.01, " PEAKS "}\n"
