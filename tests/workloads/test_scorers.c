@@ -3,6 +3,8 @@
 #include "add_plugins.h"
 #include "workloads/builtin.h"
 
+#include <stdlib.h>
+
 ADD_PLUGINS(scorer_registry, builtin_scorers);
 
 #define N_MAX 16
@@ -168,6 +170,46 @@ TEST(test_combined)
 	scorer->score(
 		rule.settings, &(struct scoring){.n = 5, .predictions = (double[]){1, NAN, 1, 1, 2}}, scores, scratch);
 	assert_true(scores[0] == 1 && scores[1] == 0 && scores[4] == 0);
+}
+
+static int ascending(const void *a, const void *b)
+{
+	return (*(const double *)a > *(const double *)b) - (*(const double *)a < *(const double *)b);
+}
+
+/* Many predictions take running sums and a partial quicksort. The definition, with the C library's sort, gives the same. */
+TEST(test_isolation_of_many_predictions)
+{
+	enum { N = 301 };
+	SCOPED(arena, arena) = {0};
+	const struct plugin_value rule = rule_make(&arena, "isolation");
+	for (uint32_t n = N - 1; n <= N; n++) {
+		double values[N], distances[N], means[N], sorted[N], scores[N];
+		for (uint32_t i = 0; i < n; i++) {
+			values[i] = i % 4 == 0 ? 70 : (i * 7919 % 1009) / 10.; /* a quarter colludes */
+		}
+		values[1] = 1e300;
+		values[2] = -1e200;
+		for (uint32_t i = 0; i < n; i++) {
+			for (uint32_t j = 0; j < n; j++) {
+				distances[j] = fabs(values[j] - values[i]);
+			}
+			qsort(distances, n, sizeof(*distances), ascending);
+			means[i] = 0;
+			for (uint32_t j = 1, k = n / 2; j <= k; j++) {
+				means[i] += distances[j] / k;
+			}
+			sorted[i] = means[i];
+		}
+		qsort(sorted, n, sizeof(*sorted), ascending);
+		const double median = (sorted[(n - 1) / 2] + sorted[n / 2]) / 2;
+		score_seeded(rule, 1, values, n, scores);
+		for (uint32_t i = 0; i < n; i++) {
+			const double excess = fmax(means[i] / median - 1, 0) / 2;
+			assert_near(scores[i], 1 / (1 + excess * excess), 1e-12);
+		}
+		assert_true(median_in_place(means, n) == median);
+	}
 }
 
 /* Of 0, 1 and 10 the first cut falls between 0 and 1 once in ten: mean depths 1.9, 2 and 1.1, of a usual
