@@ -8,6 +8,9 @@ Usage: test_voters.py [N [FIRST]]. The protocols take turns.
 2. Without faults and attacks, `quorum: n` counts all reports.
 3. It counts the reports of all live sources if the first voter crashes, and the protocol tolerates that.
 4. In each third case, `voters: n` gives the run of the scenario without the key.
+5. Without losses, `none` is no slower than the protocol, also between regions and with a voter down. An equivocation
+   makes each of its items diverge.
+6. With `quorum: n`, the attack `adaptive` harms a rule with a memory as much as it does if all validators vote.
 """
 import json
 import math
@@ -29,6 +32,14 @@ PROTOCOLS = [*FINAL, *OTHERS]
 RULES = {"mean": statistics.fmean, "median": statistics.median}
 LIES = [{"kind": "targeted", "offset": 50}, {"kind": "sign-flip"}, {"kind": "random"}, {"kind": "alie"}]
 N_ITEMS = 8
+REGIONS = ["use1", "usw2", "euw1", "euc1", "apne1", "sae1"]
+# This scorer accepts less with each item, so an attacker that probes an empty memory goes too far.
+TIGHTENING = """function score(x, sd, context)
+  local median, scores, memory = builtin('median', x), {}, context.memory
+  memory.n = (memory.n or 0) + 1
+  for i = 1, #x do scores[i] = math.abs(x[i] - median) < 10 + 40 / memory.n and 1 or 0 end
+  return scores
+end"""
 
 
 def draw_faults(rng, n, k):
@@ -65,7 +76,11 @@ def draw(case):
 
 
 def run(scenario, rows):
-    return Study(scenario, {"t.csv": [[f"s{i}" for i in range(len(rows[0]))], *rows]})
+    return Study(scenario, {"t.csv": [[f"s{i}" for i in range(len(rows[0]))], *rows], "tighten.lua": [[TIGHTENING]]})
+
+
+def outcome_of(scenario, rows):
+    return run(scenario, rows).table()[0]
 
 
 def counted_sources(scenario, rows):
@@ -92,6 +107,33 @@ def check_all_count(scenario, rows, sources):
     assert not any(lost.values()), f"items lose the reports {lost} with the faults {scenario.get('faults')}"
 
 
+def check_baseline(rng, calm, rows):
+    """The delays are constant, so that both runs have the same ones."""
+    n, k = len(rows[0]), calm["voters"]
+    regions = {"kind": "regions", "place": rng.sample(REGIONS, 3)}
+    scenario = calm | {"network": {"latency": rng.choice(["20 ms", regions])}}
+    if rng.random() < .5:
+        scenario |= {"faults": [{"kind": "crash", "nodes": [rng.randrange(1, k)]}],
+                     "workload": calm["workload"] | {"quorum": n - 1}}
+    with_protocol, without = outcome_of(scenario, rows), outcome_of(scenario | {"protocol": "none"}, rows)
+    assert without["decided"] == N_ITEMS, f"`none` decides {without['decided']} items in {json.dumps(scenario)}"
+    assert not without["latency_mean_s"] > with_protocol["latency_mean_s"], f"`none` is slower: {json.dumps(scenario)}"
+    lie = {"kind": "targeted", "offset": 50, "nodes": [n - 1], "heard_by": "half"}
+    split = outcome_of(scenario | {"protocol": "none", "aggregator": "mean", "attacks": [lie]}, rows)
+    assert "faults" in scenario or split["divergence"] == 1, f"only {split['divergence']} of the items diverge"
+
+
+def check_adaptive(rng, calm, rows):
+    """The items are far apart, so that they close in their order under any protocol."""
+    n, k = len(rows[0]), calm["voters"]
+    attack = {"kind": "adaptive", "search": "quick", "nodes": rng.sample(range(k, n), min(n - k, max(n // 4, 1)))}
+    scenario = calm | {"aggregator": "mean", "attacks": [attack], "workload": calm["workload"] | {"arrivals": "0.5 /s"},
+                       "scorer": rng.choice(["tighten.lua", "learned", {"kind": "reputation", "half_life": 2}])}
+    few, everybody = outcome_of(scenario, rows), outcome_of(scenario | {"voters": "n", "protocol": "central"}, rows)
+    for kpi in "shift", "false_accept_rate":
+        assert str(few[kpi]) == str(everybody[kpi]), f"{kpi} {few[kpi]}, not {everybody[kpi]}: {json.dumps(scenario)}"
+
+
 def check(case, calm, trouble, rows):
     everybody = set(range(len(rows[0])))
     n_decisions = len(counted_sources(calm | trouble, rows))
@@ -99,6 +141,8 @@ def check(case, calm, trouble, rows):
         check_all_count(calm, rows, everybody)
         crash = {"kind": "crash", "nodes": [0], "from": f"{random.Random(case).randint(0, 1500)} ms"}
         check_all_count(calm | {"faults": [crash]}, rows, everybody - {0})
+        check_adaptive(random.Random(case), calm, rows)
+    check_baseline(random.Random(case), calm, rows)
     if case % 3 == 0:
         plain = {key: value for key, value in (calm | trouble).items() if key not in ("voters", "membership")}
         (old,), (new,) = run(plain, rows).table(), run(plain | {"voters": "n"}, rows).table()
