@@ -2,7 +2,7 @@
 #include "qbft.h"
 
 static const struct timer_kind timers[] = {
-	[ROUNDS_TIMER_STATUS] = {"no progress", "protocol.round_timeout"},
+	[ROUNDS_TIMER_STATUS] = {"no progress", "protocol.round_timeout", .only_repeats = true},
 	[QBFT_TIMER_ROUND] = {"round timeout", "protocol.round_timeout"},
 	[QBFT_TIMER_BLOCK] = {"block period over", "protocol.block_period protocol.empty_period"},
 	{NULL, NULL},

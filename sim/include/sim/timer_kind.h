@@ -13,6 +13,7 @@ struct timer_kind {
 	 * keys, and the main one comes first. A scenario may lack some of them, since plugins share timers, and a plugin that
 	 * can stand under several paths lists each path. NULL: no key sets the timer. */
 	const char *key;
+	bool only_repeats; /* its handler sends old messages again, so nothing waits for it unless a message can be lost */
 };
 
 struct world;
