@@ -99,6 +99,39 @@ static bool is_named(const char *path, const struct synod_module *module, char w
 	return is_plugin_name(module->name);
 }
 
+static bool has_member_at(const struct param *table, size_t offset)
+{
+	bool has = false;
+	for (; table != NULL && table->name != NULL && !has; table++) {
+		has = table->offset == offset;
+	}
+	return has;
+}
+
+/* The rule with the keys for its costs, unless its own table has them. It begins a struct of `size` bytes, and a copy lives
+ * as long as the program. */
+static const struct plugin *with_costs(const struct plugin *plugin, size_t size, const struct param *costs)
+{
+	static struct arena arena;
+	if (has_member_at(plugin->params, costs->offset)) {
+		return plugin;
+	}
+	size_t n = 0, n_costs = 0;
+	while (plugin->params != NULL && plugin->params[n].name != NULL) {
+		n++;
+	}
+	while (costs[n_costs].name != NULL) {
+		n_costs++;
+	}
+	struct param *params = arena_array(&arena, struct param, n + n_costs + 1);
+	for (size_t i = 0; i < n + n_costs; i++) {
+		params[i] = i < n ? plugin->params[i] : costs[i - n];
+	}
+	struct plugin *copy = memcpy(arena_alloc(&arena, size), plugin, size);
+	copy->params = params;
+	return copy;
+}
+
 /* The plugin with other names for the common parameters whose names its own table has too. It begins a struct of `size`
  * bytes, and a copy lives as long as the program. */
 static const struct plugin *with_own_names(const struct plugin *plugin, size_t size)
@@ -182,13 +215,17 @@ static bool add_all(const char *path, const struct synod_module *module, char wh
 		good = add(&attack_registry, &module->attacks[i]->plugin, sizeof(struct attack), path, why);
 	}
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->aggregators[i] != NULL; i++, n++) {
-		good = add(&aggregator_registry, &module->aggregators[i]->plugin, sizeof(struct aggregator), path, why);
+		static const struct param costs[] = {AGGREGATOR_COST_PARAM, PARAM_END};
+		const size_t size = sizeof(struct aggregator);
+		good = add(&aggregator_registry, with_costs(&module->aggregators[i]->plugin, size, costs), size, path, why);
 	}
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->workloads[i] != NULL; i++, n++) {
 		good = add(&workload_registry, &module->workloads[i]->plugin, sizeof(struct app), path, why);
 	}
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->scorers[i] != NULL; i++, n++) {
-		good = add(&scorer_registry, &module->scorers[i]->plugin, sizeof(struct scorer), path, why);
+		static const struct param costs[] = {SCORER_COST_PARAMS, PARAM_END};
+		const size_t size = sizeof(struct scorer);
+		good = add(&scorer_registry, with_costs(&module->scorers[i]->plugin, size, costs), size, path, why);
 	}
 	if (good && n == 0) {
 		snprintf(why, MODULE_WHY,

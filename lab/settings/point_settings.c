@@ -203,6 +203,8 @@ static void put_summary(struct target *target, const struct scenario *scenario, 
 		items_n_training(items, scenario->workload.settings) > 0) {
 		put(target, "summary.deals_rows", "on");
 	}
+	put(target, "summary.prices_work", scenario_work_ns(scenario) > 0 ? "on" : "");
+	put(target, "summary.trains", scenario_trains(scenario) ? "on" : "");
 	bool has_audiences = false;
 	for (size_t i = 0; i < scenario->attacks.n; i++) {
 		has_audiences |= attack_tells_apart(&scenario->attacks.values[i]);

@@ -6,6 +6,7 @@
 #include "mempool/mempool.h"
 #include "critical_path.h"
 #include "sim/handover.h"
+#include "workloads/outside.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -23,6 +24,7 @@ const char *const path_words[PATH_PARTS] = {
 	[PATH_TIMEOUT] = "timeout",
 	[PATH_ORDER] = "order",
 	[PATH_STORAGE] = "storage",
+	[PATH_SCORING] = "scoring",
 };
 
 const char *const path_help[PATH_PARTS] = {
@@ -36,6 +38,7 @@ const char *const path_help[PATH_PARTS] = {
 	[PATH_TIMEOUT] = "waiting for a validator's timer",
 	[PATH_ORDER] = "waiting for earlier instances, the execution, or the workload",
 	[PATH_STORAGE] = "a validator's own writes and computations",
+	[PATH_SCORING] = "scoring and aggregation of the closed item, with the wait for a core",
 };
 
 struct paths *paths_create(struct lab *lab, const struct path_listener *listener)
@@ -56,6 +59,7 @@ void paths_destroy(struct paths *paths)
 		free(party->requests);
 		free(party->executions);
 		free(party->led);
+		free(party->closed_in);
 		free(party->forgot_at);
 	}
 	if (paths != NULL) {
@@ -258,6 +262,17 @@ void paths_add_command(struct paths *paths, uint32_t sender, uint32_t item)
 	*ADD(paths->workload.commands, paths->workload.n_commands, paths->workload.commands_capacity) = command;
 }
 
+void paths_add_closing(struct paths *paths, uint32_t validator, uint32_t item)
+{
+	struct node_history *party = &paths->parties[validator];
+	while (party->n_closed_in <= item) {
+		*ADD(party->closed_in, party->n_closed_in, party->closed_in_capacity) = 0;
+	}
+	if (party->closed_in[item] == 0) {
+		party->closed_in[item] = paths_present_cause(paths).moment;
+	}
+}
+
 void paths_add_event(struct paths *paths, const struct trace_event *event)
 {
 	struct node_history *party = event->node == NODE_NONE ? NULL : &paths->parties[event->node];
@@ -339,7 +354,8 @@ void paths_table(const struct paths *paths)
 	for (int part = 0; part < PATH_PARTS; part++) {
 		sum += paths->sums[part];
 	}
-	for (int part = 0; part < PATH_PARTS && paths->n_found > 0 && measure_records(lab, table); part++) {
+	const int n_parts = lab->environment->rules_take_time ? PATH_PARTS : PATH_SCORING;
+	for (int part = 0; part < n_parts && paths->n_found > 0 && measure_records(lab, table); part++) {
 		double seconds = sim_time_to_s(paths->sums[part]);
 		measure_row(lab, table,
 			(union cell[]){{.integer = (int64_t)lab->number.run}, {.string = path_words[part]},

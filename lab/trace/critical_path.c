@@ -119,10 +119,14 @@ static uint64_t instance_of(const struct walk *walk)
 	const struct paths *paths = walk->paths;
 	const struct node_history *party = &paths->parties[current(walk)->node];
 	uint64_t last = 0, last_now = 0;
+	size_t n_executions = party->n_executions;
+	while (n_executions > 0 && party->executions[n_executions - 1].committed > walk->at) {
+		n_executions--; /* the validator has gone on while it scored the item */
+	}
 	for (uint32_t t = first_asked(walk); t > 0; t = paths->transactions[t - 1].next) {
 		uint64_t instance = paths->transactions[t - 1].instance;
 		last = instance > last ? instance : last;
-		for (size_t i = party->n_executions; i-- > 0 && party->executions[i].executed == walk->at + 1;) {
+		for (size_t i = n_executions; i-- > 0 && party->executions[i].executed == walk->at + 1;) {
 			last_now = instance == party->executions[i].instance && instance > last_now ? instance : last_now;
 		}
 	}
@@ -458,11 +462,28 @@ static void walk_back_through_block(struct walk *walk, uint32_t block)
 	walk_back_to(walk, arrived);
 }
 
+/* Goes back from the acceptance to the moment in which the validator closed the item, if its rules take time. */
+static void back_to_closing(struct walk *walk)
+{
+	const struct node_history *party = &walk->paths->parties[current(walk)->node];
+	const uint32_t closed = walk->item < party->n_closed_in ? party->closed_in[walk->item] : 0;
+	if (closed > 0) {
+		add_timed_step(walk,
+			(struct path_step){.from_ns = walk->paths->moments[closed - 1].at_ns,
+				.until_ns = current(walk)->at_ns,
+				.part = PATH_SCORING,
+				.peer = NODE_NONE,
+				.what = "scores and aggregates"});
+		walk->at = closed - 1;
+	}
+}
+
 void path_find(struct paths *paths, uint32_t item)
 {
 	struct walk walk = {
 		.paths = paths, .item = item, .arrived = item_of(paths->lab, item)->arrived, .at = paths->now - 1};
 	paths->n_steps = 0;
+	back_to_closing(&walk);
 	walk.instance = instance_of(&walk);
 	uint32_t block;
 	if (find_placed_block(&walk, &block)) {

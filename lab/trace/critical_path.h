@@ -53,6 +53,8 @@ struct node_history {
 	size_t n_led, led_capacity;
 	uint32_t *forgot_at; /* moments at which the node lost all its requests */
 	size_t n_forgot_at, forgot_at_capacity;
+	uint32_t *closed_in; /* if rules take time, by item: the moment in which it has closed that item, from 1 on */
+	size_t n_closed_in, closed_in_capacity;
 	uint32_t latest;     /* its latest moment, from 1 on */
 	unsigned timers_due; /* a bit for each timer that was due before its first moment at that time */
 };
@@ -126,6 +128,8 @@ struct workload_cause paths_present_cause(const struct paths *paths);
 void paths_add_wait(struct paths *paths, struct workload_wait wait);
 /* The workload submits a command, which may leave only at the end of the instant. */
 void paths_add_command(struct paths *paths, uint32_t sender, uint32_t item);
+/* The validator closes the item, and its CPU begins to compute the decision. */
+void paths_add_closing(struct paths *paths, uint32_t validator, uint32_t item);
 /* The rows of the table `path`. */
 void paths_table(const struct paths *paths);
 

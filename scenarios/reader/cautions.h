@@ -17,6 +17,12 @@ void fewer_faults_caution(
 /* voters.c: warns of a table's unused sources, of sources in `heard_by`, and of voters without a protocol. */
 void voters_caution(const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
 
+/* work_costs.c: one of the keys that give the scorer or the aggregator a cost. NULL: they have none. */
+const char *rule_cost_key(const struct scenario *scenario);
+/* Warns of a protocol that pays these costs several times. */
+void rule_costs_caution(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
+
 /* slow_training.c */
 void slow_training_caution(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);

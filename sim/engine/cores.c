@@ -1,10 +1,11 @@
-/* Processors with several cores. The protocol runs on one of them at a time. All of them sign and check messages, and do
- * the host's work, such as predictions.
+/* Processors with several cores. The protocol runs on one of them at a time. All of them sign and check messages.
  *
  * This work begins in the order in which it arises, and takes a known time. Its core and its end are therefore known at
  * once, and need no event. The time that the protocol itself has used since the last such work is taken from the core that
  * is free first. A message is signed by the protocol's own core if this is free earlier than the others, so that votes do
  * not wait behind messages that have still to be checked. */
+#include "engine/model_work.h"
+#include "latency_models.h"
 #include "world_inner.h"
 
 struct cores *cores_make(struct arena *arena, uint32_t n)
@@ -95,11 +96,22 @@ static sim_time executor_busy_ns(const struct world *world, uint32_t node)
 	return world->executors != NULL && node < world->n_validators ? world->executors[node].busy_ns : 0;
 }
 
+static double models_busy_ns(const struct world *world, uint32_t node)
+{
+	return model_work_spent_ns(world, node, WORK_DECISION) + model_work_spent_ns(world, node, WORK_PREDICTION);
+}
+
+sim_time world_protocol_busy_ns(const struct world *world, uint32_t validator)
+{
+	const struct cores *cores = world->ports[validator].cores;
+	return sim_time_add(world->nodes[validator].busy_ns, cores == NULL ? 0 : cores->busy_ns);
+}
+
 sim_time world_busy_ns(const struct world *world, uint32_t node)
 {
-	const struct cores *cores = world->ports[node].cores;
 	sim_time beside_ns = sim_time_add(executor_busy_ns(world, node), workers_use(world, node).busy_ns);
-	return sim_time_add(sim_time_add(world->nodes[node].busy_ns, beside_ns), cores == NULL ? 0 : cores->busy_ns);
+	beside_ns = sim_time_add(beside_ns, delay_of(models_busy_ns(world, node)));
+	return sim_time_add(world_protocol_busy_ns(world, node), beside_ns);
 }
 
 /* Work that is still outstanding at the end can make the busy time longer than the run. */
@@ -114,8 +126,9 @@ double world_busy_share(const struct world *world, uint32_t node)
 	const struct cores *cores = world->ports[node].cores;
 	sim_time own_ns = world->nodes[node].busy_ns;
 	sim_time thread_ns = later_of(own_ns, later_of(executor_busy_ns(world, node), workers_use(world, node).thread_ns));
+	const double shared_ns = models_busy_ns(world, node) + (double)own_ns;
 	return busier_share(
-		world, (double)thread_ns, cores == NULL ? 0 : ((double)cores->busy_ns + (double)own_ns) / cores->n);
+		world, (double)thread_ns, cores == NULL ? shared_ns : ((double)cores->busy_ns + shared_ns) / cores->n);
 }
 
 double world_card_busy_share(const struct world *world, uint32_t node)

@@ -1,4 +1,6 @@
 #include "fault_common.h"
+
+#include "engine/model_work.h"
 #include "base/facts.h"
 #include "engine/builtin.h"
 #include "sim/message_format.h"
@@ -57,6 +59,7 @@ bool fault_finish_nodes(const struct node_list *nodes, const char *name, const c
 
 void fault_tell(struct world *world, uint32_t node, const char *what)
 {
+	model_work_see_fault(world, node);
 	if (world->ops->fault_told != NULL) {
 		world->ops->fault_told(world, node, what);
 	}

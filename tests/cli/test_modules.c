@@ -523,6 +523,8 @@ TEST(a_scorer_is_a_module)
 		"protocol: pbft\nworkload: {kind: readings, data: low.csv, quorum: n}\naggregator: mean\nscorer: low\n");
 	expect(CC "-DSCORE=score first.c -o low.so && $INSTALLED run low.yaml -q --module low.so --kpi mae --json", 0,
 		"\"mean\": 0.25");
+	expect("$INSTALLED run low.yaml -q --module low.so --set scorer.cost_per_report=5ms --kpi cpu_per_item_s --json", 0,
+		"\"mean\": 0.08");
 	expect(
 		CC "-DSCORE=NULL first.c -o low.so && $INSTALLED list --module low.so", 2, "the scorer 'low' has no `score`");
 }

@@ -7,8 +7,9 @@ static struct host *create(const struct host_latency *latency, bool queued)
 {
 	struct world_settings settings = host_settings(2, latency);
 	settings.n_clients = 1;
-	settings.works = queued;
-	return host_create(&settings);
+	struct host *host = host_create(&settings);
+	host->world.queued = queued;
+	return host;
 }
 
 static void later(struct world *world, void *context, uint64_t delay)
@@ -185,9 +186,9 @@ TEST(test_card_and_garbling)
 	const struct fault_loss corrupt = {{120, 150}, 1, 1};
 	for (int cards = 0; cards < 2; cards++) {
 		struct world_settings settings = host_settings(2, HOST_CONSTANT(5));
-		settings.works = true;
 		settings.bandwidth_bps = cards ? 1e9 : 0;
 		struct host *host = host_create(&settings);
+		host->world.queued = true;
 		const struct fault_entry entries[] = {{"pause", &pause_1}, {"corrupt", &corrupt}};
 		faults_add(host, entries, 2);
 		host_send_at(host, 100, 0, 1, KIND, cards, 1);

@@ -43,9 +43,8 @@ static void score_seeded(struct plugin_value rule, uint64_t seed, const double *
 {
 	SCOPED(arena, arena) = {0};
 	const struct scorer *scorer = scorer_of(rule);
-	double scratch[SCORER_SCRATCH(N_MAX)];
+	double *scratch = arena_array(&arena, double, SCORER_SCRATCH(n));
 	struct scoring given = {.n = n, .predictions = values, .n_participants = n};
-	assert(n <= N_MAX);
 	given.model = scorer->prepare ? scorer->prepare(rule.settings, n, seed, &arena) : NULL;
 	scorer->score(rule.settings, &given, scores, scratch);
 }

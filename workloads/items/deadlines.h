@@ -22,7 +22,8 @@ void deadline_see_computed(struct outside *outside, struct items_outside *items,
 /* The event ITEMS_LATE_DEADLINES. */
 void deadlines_missed(struct outside *outside, struct items_outside *items, uint32_t gateway);
 /* Counts an accepted closing, while its item still has its details. */
-void deadline_count(struct outside *outside, struct items_outside *items, const struct closing_view *closing);
+void deadline_count(
+	struct outside *outside, struct items_outside *items, const struct closing_view *closing, sim_time closed_at);
 /* Tells the laboratory how many items the deadline has closed, and in how many it has left out a report. */
 void deadlines_report(struct outside *outside, const struct items_outside *items);
 /* For an open item whose commitments are overdue: the time of the next look, or the present if the wait is over. */

@@ -23,6 +23,7 @@ enum path_part {
 	PATH_TIMEOUT,     /* until a validator's timer expires */
 	PATH_ORDER,       /* committed, but waiting for earlier instances or other requests */
 	PATH_STORAGE,     /* a validator's own writes and computations */
+	PATH_SCORING,     /* the item is closed, and a CPU scores and aggregates it, or has yet to */
 	PATH_PARTS
 };
 

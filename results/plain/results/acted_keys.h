@@ -15,6 +15,7 @@
 #define DEED_SENT "sent"           /* of the messages or transactions */
 #define DEED_DISCARDED "discarded" /* of the honest work, which can change the outcome but hardly the speed */
 #define DEED_LIMITED "limited"     /* of the occasions on which a count could bind */
+#define DEED_BUSY "busy"           /* of the CPU time of the busiest validator */
 #define DEED_CHOSEN "chosen" /* of the participants or reports whose fate follows from a choice that is no number */
 
 struct acted_key {
