@@ -336,3 +336,9 @@ struct point_settings *settings_read(const char *text)
 	}
 	return settings;
 }
+
+bool settings_price_work(const struct point_settings *settings)
+{
+	static const char key[] = "summary.prices_work";
+	return settings != NULL && settings_key(settings, settings_place(settings, key), key) != NULL;
+}

@@ -44,6 +44,9 @@ bool settings_vary(const struct point_settings *settings, const char *key);
 /* Does a part, such as "protocol" or "attacks.0", have this fact at the point? */
 bool settings_have_fact(const struct point_settings *settings, size_t point, const char *part, const char *fact);
 
+/* Has a predictor, a scorer or an aggregator a cost at some point? The default outputs then show the CPU time. */
+bool settings_price_work(const struct point_settings *settings);
+
 /* Is the key GROUP, or does it begin with GROUP and a dot? `groups` ends with NULL. */
 bool key_is_in(const char *key, const char *group);
 bool key_is_in_any(const char *key, const char *const *groups);
