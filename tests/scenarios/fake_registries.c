@@ -6,6 +6,7 @@
 #include "engine/topology.h"
 #include "protocols/protocol.h"
 #include "workloads/monitor.h"
+#include "workloads/prediction.h"
 #include "workloads/rewards.h"
 #include "workloads/rules.h"
 #include "workloads/items.h"
@@ -351,7 +352,7 @@ static const struct param linear_params[] = {
 	{.name = "train", .kind = PARAM_INT, .offset = 0, .min = 10, .max = 1e6, .fallback = "1000"},
 	PARAM_END,
 };
-static const struct predictor linear = {.plugin = {"linear", "", linear_params, sizeof(int64_t)}};
+static const struct predictor linear = {.plugin = {"linear", "", linear_params, sizeof(struct predictor_common)}};
 FAKES(predictor, &linear.plugin);
 
 static const struct param mad_params[] = {

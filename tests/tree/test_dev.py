@@ -35,7 +35,7 @@ for group in ["law", "measure", "compare", "write", "package"]:
 for line in (root / "tests/laws/laws.txt").read_text().splitlines():
     assert line.startswith("#") or all((root / path).exists() for path in line.split("|")[1].split()), line
 assert laws_for("protocols/raft/election.c") == ["pairs", "invariance", "soak", "recovery", "repair", "windows",
-                                                 "tolerance", "copies", "membership", "voters"]
+                                                 "tolerance", "copies", "membership", "voters", "orders"]
 assert laws_for() == []
 assert "tolerance" in laws_for("protocols/part_size.h")
 assert laws_for("tests/laws/test_why.py", "tests/laws/steps.h") == ["invariance", "why"]
