@@ -3,6 +3,9 @@
 
 A stated number of `rounds` removes the time limit. A stalled run waits for a hundred liveness bounds while crashes
 go on, which takes up to about a million events. The limits here are several times as high.
+
+Each third training also runs without its crashes. If it then completes, it also does with a cost of the aggregator.
+PBFT stands in for `none` there, whose validators can strand each other by chance after any change of the times.
 """
 import collections
 import json
@@ -47,6 +50,15 @@ def verdict_of(drawn):
     return verdict
 
 
+def verdict_with_cost(drawn, rng):
+    """Returns the verdict and the scenario. A training that fails without the cost counts as completed."""
+    free = drawn | {"faults": [], "protocol": "pbft" if drawn["protocol"] == "none" else drawn["protocol"]}
+    priced = free | {"aggregator": {"kind": "mean", "cost": f"{rng.choice([1, 50, 400])} ms"}}
+    verdict = verdict_of(priced)
+    is_due_to_cost = verdict != "completed" and verdict_of(free) == "completed"
+    return f"{verdict} because of a cost" if is_due_to_cost else "completed", priced
+
+
 if __name__ == "__main__":
     n_cases = int(sys.argv[1]) if len(sys.argv) > 1 else 2000
     first = int(sys.argv[2]) if len(sys.argv) > 2 else 0
@@ -56,6 +68,10 @@ if __name__ == "__main__":
         for case in range(first, first + n_cases):
             scenario = draw(random.Random(case))
             verdict = verdict_of(scenario)
+            if case % 3 == 0 and verdict in ("completed", "stalled"):
+                priced_verdict, priced = verdict_with_cost(scenario, random.Random(case + .5))
+                if priced_verdict != "completed":
+                    verdict, scenario = priced_verdict, priced
             verdicts[verdict.split(":")[0]] += 1
             if verdict not in ("completed", "stalled"):
                 print(f"case {case}: {verdict}\n{json.dumps(scenario)}", flush=True)

@@ -12,6 +12,9 @@ void attester_download(struct outside *outside, struct fl_nodes *training, uint3
 	if (session->version->number >= training->n_rounds) {
 		return; /* waiting gradients have filled a round beyond the run's items */
 	}
+	if (own->n_aggregating > 0) {
+		return; /* otherwise late gradients would close rounds faster than the validators aggregate them */
+	}
 	if (!session->settling || session->phase != PHASE_TRAINING || !outside_alive(outside, node) ||
 		(session->attested[node / 64] >> (node % 64) & 1) != 0) {
 		return;
