@@ -60,7 +60,8 @@ void rule_work_start(struct lab *lab)
 	lab->environment->rules_take_time = true;
 }
 
-/* A run that has all its answers still waits for the other validators' decisions, since their time counts. */
+/* A slow validator makes progress with each decision, also if it answers only some items. A run that has all its answers
+ * still waits for the other validators' decisions, since their time counts. */
 static void on_decided(void *context, uint32_t validator, uint64_t unused)
 {
 	struct waiter *ended = context;
@@ -69,8 +70,11 @@ static void on_decided(void *context, uint32_t validator, uint64_t unused)
 	ended->next = rule_work_of(lab)->free;
 	rule_work_of(lab)->free = ended;
 	waiter.order.done(waiter.outside, waiter.outside->state, validator, waiter.order.what);
-	if (lab->ending.phase == PHASE_DRAINING && !lab->world.stopped) {
-		note_progress(lab);
+	if (lab->world.stopped) {
+		return;
+	}
+	note_progress(lab);
+	if (lab->ending.phase == PHASE_DRAINING) {
 		check_completion(lab);
 	}
 }
@@ -160,7 +164,7 @@ void rule_work_decide(struct outside *outside, uint32_t validator, const struct 
 	if (trace_paths(lab) != NULL) {
 		paths_add_closing(trace_paths(lab), validator, order->item);
 	}
-	const double cost_ns = scenario_rules_ns(lab->scenario, order->n_reports);
+	const double cost_ns = order->n_reports == 0 ? 0 : scenario_rules_ns(lab->scenario, order->n_reports);
 	if (work->has_server) {
 		ask_server(lab, waiter, cost_ns);
 	} else {

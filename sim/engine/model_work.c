@@ -211,7 +211,8 @@ bool model_work_still_predicts(const struct world *world, sim_time due)
 {
 	for (uint32_t i = 0; world->processors != NULL && i < world->n_validators; i++) {
 		const struct work *oldest = world->processors[i].first[WORK_PREDICTION];
-		if (oldest != NULL && oldest->added <= due && can_work(world, i) && world->processors[i].factor <= 1) {
+		if (oldest != NULL && oldest->added <= due && can_work(world, i) && world->processors[i].factor <= 1 &&
+			slow_node_delay_ns(world, i) == 0) {
 			return true;
 		}
 	}
