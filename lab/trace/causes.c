@@ -28,7 +28,7 @@ const char *const path_words[PATH_PARTS] = {
 };
 
 const char *const path_help[PATH_PARTS] = {
-	[PATH_CLIENT] = "time until the workload or its client sent or repeated the request",
+	[PATH_CLIENT] = "time until the workload or its client sent or repeated the request, with any `predictor.cost`",
 	[PATH_PROPAGATION] = "network delays of requests, proposals and replies",
 	[PATH_QUORUM] = "network delays of the last vote or certificate of each quorum",
 	[PATH_QUEUE] = "waiting for CPUs, network interfaces and connections, or delayed by a fault or attacker",

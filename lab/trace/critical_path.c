@@ -5,6 +5,7 @@
 #include "sim/exchange.h"
 #include "watch/watch.h"
 #include "workloads/outside.h"
+#include "workloads/prediction.h"
 #include "critical_path.h"
 
 struct walk {
@@ -344,7 +345,9 @@ static void back_through_workload(struct walk *walk)
 	}
 	const uint32_t earlier = until_ns == since_ns ? last : cause.moment;
 	if (earlier == 0 || earlier > walk->at || until_ns <= walk->arrived) {
-		add_step(walk, walk->arrived, until_ns, part, NODE_NONE, "");
+		const struct predictor_common *predictor = paths->lab->scenario->predictor.settings;
+		const bool predicts = is_own && predictor != NULL && predictor->cost_ns > 0;
+		add_step(walk, walk->arrived, until_ns, part, NODE_NONE, predicts ? "predicts, or waits for a core" : "");
 		walk->over = true;
 		return;
 	}

@@ -18,7 +18,8 @@ def scorer(cost_ms, **keys):
 
 
 # Item i arrives after i + 1 seconds, and PBFT closes it four delays later.
-FREE = {"validators": 4, "protocol": "pbft", "network": {"latency": "10 ms"}, "workload": parcels(), "stop": {"items": 8}}
+FREE = {"validators": 4, "protocol": "pbft", "network": {"latency": "10 ms"}, "workload": parcels(),
+        "stop": {"items": 8}}
 PRICED = FREE | {"scorer": scorer(100)}
 TRAINING = FREE | {"workload": {"kind": "fltrain", "data": "synthetic", "rows": 200, "features": 5, "rounds": 6,
                                 "compute": "1 s", "quorum": "n"}, "stop": {}}
@@ -96,6 +97,7 @@ class Formulas(unittest.TestCase):
             self.assertAlmostEqual(priced["training_s"] - free["training_s"], 6 * .2)
             self.assertAlmostEqual(priced["latency_mean_s"] - free["latency_mean_s"], .2)
             self.assertAlmostEqual(priced["detection_s"] - free["detection_s"], .2)
+            self.assertAlmostEqual(priced["settling_mean_s"], free["settling_mean_s"])
 
 
 class Faults(unittest.TestCase):
@@ -104,6 +106,18 @@ class Faults(unittest.TestCase):
     def test_work_is_slow_only_during_the_fault(self):
         fault = {"kind": "slow-node", "nodes": [1], "factor": 10, "from": "2.06 s", "until": "2.26 s"}
         self.assertEqual(latencies_ms(PRICED | {"faults": [fault]}), [140, 320] + [140] * 6)
+
+    def test_a_slow_validator_that_still_works_is_no_stall(self):
+        """It answers an item only every 40 s."""
+        fault = {"kind": "slow-node", "nodes": [1], "factor": 100}
+        self.assertEqual(row_of(PRICED | {"faults": [fault]})["decided"], 8)
+
+    def test_the_deadline_does_not_wait_for_a_slow_validator(self):
+        scenario = FREE | {"protocol": "raft", "workload": parcels(5), "stop": {"items": 40},
+                           "predictor": {"kind": "oracle", "cost": "80 ms"}}
+        for slowness in {"factor": 20}, {"delay": "60 ms"}:
+            row = row_of(scenario | {"faults": [{"kind": "slow-node", "nodes": [3]} | slowness]})
+            self.assertLess(row["latency_p50_s"], 2.5)
 
     def test_a_pause_stops_the_work(self):
         fault = {"kind": "pause", "nodes": [1], "from": "2.06 s", "until": "2.36 s"}
@@ -119,8 +133,8 @@ class Faults(unittest.TestCase):
 
     def test_old_decisions_are_free(self):
         """The validator would need 16 s for the 40 items that it has missed."""
-        scenario = FREE | {"validators": 5, "protocol": "raft", "workload": parcels(2, quorum="auto"), "scorer": scorer(400),
-                           "stop": {"items": 60}}
+        scenario = FREE | {"validators": 5, "protocol": "raft", "workload": parcels(2, quorum="auto"),
+                           "scorer": scorer(400), "stop": {"items": 60}}
         for keys in [{"faults": [{"kind": "crash", "nodes": [4], "until": "20 s"}]},
                      {"membership": {"kind": "steps", "members": [0, 1, 2]}, "faults": [step(20, 0, [0, 1, 2, 4])]}]:
             self.assertLess(max(latencies_ms(scenario | keys)[40:]), 1000)
@@ -160,6 +174,8 @@ class Outputs(unittest.TestCase):
             self.assertEqual("cpu_per_item_s" in study.call("run", "s.yaml").split("\n\n")[0], cost_ms > 0)
             for name in "report.html", "default.svg", "cost.svg":
                 self.assertEqual("CPU time per" in (study.path / name).read_text(), cost_ms > 0, name)
+            table, = re.findall("(?s)<thead.*?</thead>", (study.path / "report.html").read_text())[:1]
+            self.assertEqual("CPU time per" in table, cost_ms > 0)
 
     def test_why_names_the_time_of_scoring(self):
         self.assertRegex(said(PRICED, "why"), r"100\.000000 ms 71\.4 % scoring")
@@ -179,6 +195,8 @@ class Outputs(unittest.TestCase):
                                 "claims": [{"says": "It is cheap.", "that": "cpu_per_item_s < 0.1"}]})
         self.assertIn("omits the time of the gradients", text)
         self.assertIn("The CPU time omits the gradients", text)
+        slow = TRAINING | {"aggregator": {"kind": "mean", "cost": "40 s"}}
+        self.assertIn("take 40 s of `workload.patience`", said(slow))
 
     def test_the_shipped_study_holds_on_boards_but_not_for_a_placebo(self):
         for setting, n_supported in ("node.like=board", 5), ("scorer.threshold=0", 4):
