@@ -7,7 +7,7 @@ from studies import draw_between
 
 @dataclass(frozen=True)
 class Machine:
-    """The numbers of docs/reference/network.md. Times are in microseconds, and a scheme has those to sign and verify."""
+    """The numbers of docs/reference/network.md, in microseconds. A scheme has the times to sign and to verify."""
     cores: int
     bandwidth: float
     send: float

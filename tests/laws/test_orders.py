@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
-"""The law of orders: better hardware never harms, no consensus beats having none, and an overload does not stop a system.
+"""The law of orders: better hardware never harms, no protocol beats `none`, and an overload does not stop a system.
 
-A change harms if the decided items a second fall by 25 %, or if a steady mean latency rises by 25 % and 0.5 ms, also with more
-replications. Each kind of check may fail in the share of its cases that LIMITS gives, and each failure is printed.
+A change harms if the decided items a second fall by 25 %, or if a steady mean latency rises by 25 % and 0.5 ms, also
+with more replications. Each kind of check may fail in the share of its cases that LIMITS gives, and each failure is
+printed.
 
-`central` sends each report in a message of its own, so it is compared only below 30 % of its own bound. Every twentieth case
-also tries rotating leaders with slow models at 0.7 times the bound, where tiny blocks can take the cores from the models.
+`central` sends each report in a message of its own, so it is compared only below 30 % of its own bound. Every twentieth
+case also tries rotating leaders with slow models at 0.7 times the bound, where tiny blocks can take the cores from the
+models.
 
 Usage: test_orders.py [N [FIRST]]. $SYNOD is the program."""
 import json
@@ -72,7 +74,8 @@ def improvements(system):
             ("voters", system.voters > 4 and system.workload != "fltrain", {"voters": 4})]:
         if applies:
             changes[name] = change
-    return {name: changes[name] for name in random.Random(system.seed + .5).sample(sorted(changes), min(3, len(changes)))}
+    names = random.Random(system.seed + .5).sample(sorted(changes), min(3, len(changes)))
+    return {name: changes[name] for name in names}
 
 
 def check_near_capacity(system):
