@@ -82,8 +82,9 @@ TIMES = {
 OTHERS = {
     "workloads": "client_timeout settle deadline seal interval up down claim work poll request epoch compute resume_at "
                  "window max_age publish.every",
-    "arrivals": "every low_for high_for", "predictors": "cost patience", "drifts": "", "scorers": "patience",
-    "aggregators": "heartbeat max_age patience", "monitors": "", "memberships": "", "committees": "compute",
+    "arrivals": "every low_for high_for", "predictors": "cost patience", "drifts": "",
+    "scorers": "cost cost_per_report patience", "aggregators": "cost heartbeat max_age patience", "monitors": "",
+    "memberships": "", "committees": "compute",
     "rewards": "epoch work patience", "attacks": "until lasts up down delay every lead patience wait",
     "faults": "every lasts until down up delay cache offset release timeout"}
 
