@@ -41,26 +41,28 @@ bool unread_takes(struct world *world, struct node *node, uint32_t index)
 	struct unread_requests *unread = &world->unread[node->id];
 	if (!mark(&world->arena, unread, message->instance)) { /* its hash shows the repetition, so nothing is verified */
 		if (message->from != node->id) {
-			world_work(world, node, receive_ns(world, world->ports[node->id].costs, message));
+			assert(unread->end > 0);
+			sim_time *sum_ns = &unread->queue[unread->end - 1].repetitions_ns;
+			*sum_ns = sim_time_add(*sum_ns, receive_ns(world, world->ports[node->id].costs, message));
 		}
 		net_drop(world, node->id, index, "repeated");
 		return true;
 	}
-	unread->packets = arena_grow(
-		&world->arena, unread->packets, sizeof(*unread->packets), unread->end, unread->end + 1, &unread->capacity);
-	unread->packets[unread->end++] = index;
+	unread->queue = arena_grow(
+		&world->arena, unread->queue, sizeof(*unread->queue), unread->end, unread->end + 1, &unread->capacity);
+	unread->queue[unread->end++] = (struct unread_request){.packet = index};
 	return true;
 }
 
-uint32_t unread_next(struct world *world, uint32_t node)
+struct unread_request unread_next(struct world *world, uint32_t node)
 {
 	assert(has_unread(world, node));
 	struct unread_requests *unread = &world->unread[node];
-	const uint32_t index = unread->packets[unread->first++];
-	const uint64_t transaction = packet_at(world, index)->message.instance;
+	const struct unread_request oldest = unread->queue[unread->first++];
+	const uint64_t transaction = packet_at(world, oldest.packet)->message.instance;
 	unread->transactions[transaction / 64] &= ~(UINT64_C(1) << transaction % 64);
 	if (unread->first == unread->end) {
 		unread->first = unread->end = 0;
 	}
-	return index;
+	return oldest;
 }

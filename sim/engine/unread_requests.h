@@ -10,8 +10,15 @@
 #define UNREAD_FROM_NS (100 * SIM_MS)
 #define N_READ_AHEAD 64
 
+struct unread_request {
+	uint32_t packet;
+	/* The time to receive the repetitions that came between this request and the next one. They wait for their turn too,
+	 * since a flood of them would otherwise leave no time for anything else. */
+	sim_time repetitions_ns;
+};
+
 struct unread_requests {
-	uint32_t *packets; /* those from `first` to before `end` are unread; `end` is 0 if none is */
+	struct unread_request *queue; /* those from `first` to before `end` are unread; `end` is 0 if none is */
 	size_t first, end, capacity;
 	uint64_t *transactions; /* a bit for each unread one */
 	size_t n_words;
@@ -24,7 +31,7 @@ static inline bool has_unread(const struct world *world, uint32_t node)
 
 /* Keeps the packet unread, or drops it if it repeats an unread one. False: it goes to the inbox. */
 bool unread_takes(struct world *world, struct node *node, uint32_t index);
-/* Removes the oldest unread packet, and returns it. */
-uint32_t unread_next(struct world *world, uint32_t node);
+/* Removes the oldest unread request, and returns it. */
+struct unread_request unread_next(struct world *world, uint32_t node);
 
 #endif
