@@ -5,6 +5,7 @@
 #include "measure/kpis.h"
 #include "measure/measure.h"
 #include "watch/members.h"
+#include "watch/watch.h"
 #include "measure/outages.h"
 #include "engine/ring.h"
 #include "environment.h"
@@ -265,4 +266,11 @@ void items_accepted(struct lab *lab, uint32_t index)
 		final_wait_may_begin(lab);
 	}
 	check_completion(lab);
+}
+
+void item_note_proposer(struct lab *lab, struct lab_item *item, uint64_t instance)
+{
+	if (instance >= lab->watch->first_instance) {
+		item->proposer = watch_instance(lab, instance)->proposer;
+	}
 }

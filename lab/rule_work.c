@@ -159,6 +159,9 @@ void rule_work_decide(struct outside *outside, uint32_t validator, const struct 
 	struct waiter *waiter = work->free != NULL ? work->free : arena_new(&lab->world.arena, struct waiter);
 	work->free = waiter->next;
 	*waiter = (struct waiter){*order, outside, validator, lab->world.now};
+	if (!item_of(lab, order->item)->accepted) { /* the instance may be discarded before the decision is known */
+		item_note_proposer(lab, item_of(lab, order->item), order->instance);
+	}
 	work->n_calls++;
 	work->n_reports += order->n_reports;
 	if (trace_paths(lab) != NULL) {

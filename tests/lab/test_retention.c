@@ -25,6 +25,9 @@ static const char *const scenarios[] = {
 	"faults: [{kind: crash, nodes: leader, from: 2 s, until: 6 s}, {kind: crash, nodes: [3], from: 8 s, until: 9 s}]\n",
 	"validators: 4\nprotocol: pbft\nstop: {items: 1500%s}\nnetwork: {" PEAKS "}\n"
 	"workload: {kind: dimweight, arrivals: {kind: poisson, rate: 300 /s}}\n",
+	/* An item is accepted long after its block, and its proposer still counts. */
+	"validators: 4\nprotocol: tendermint\nstop: {items: 1500%s}\nnetwork: {" PEAKS "}\n"
+	"workload: {kind: dimweight, arrivals: 100 /s}\nscorer: {kind: mad, cost: 15 ms}\nattacks: [{kind: random, count: 1}]\n",
 	/* Sources need no old blocks. */
 	"validators: 12\nvoters: 4\nprotocol: jolteon\nstop: {items: 1500%s}\nnetwork: {" PEAKS "}\nworkload: dimweight\n",
 	"validators: 12\nvoters: 4\nprotocol: none\nstop: {items: 1500%s}\nnetwork: {" PEAKS "}\nworkload: dimweight\n",
