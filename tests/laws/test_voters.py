@@ -127,7 +127,8 @@ def check_adaptive(rng, calm, rows):
     """The items are far apart, so that they close in their order under any protocol."""
     n, k = len(rows[0]), calm["voters"]
     attack = {"kind": "adaptive", "search": "quick", "nodes": rng.sample(range(k, n), min(n - k, max(n // 4, 1)))}
-    scenario = calm | {"aggregator": "mean", "attacks": [attack], "workload": calm["workload"] | {"arrivals": "0.5 /s"},
+    workload = calm["workload"] | {"arrivals": {"kind": "regular", "rate": "0.5 /s"}}
+    scenario = calm | {"aggregator": "mean", "attacks": [attack], "workload": workload,
                        "scorer": rng.choice(["tighten.lua", "learned", {"kind": "reputation", "half_life": 2}])}
     few, everybody = outcome_of(scenario, rows), outcome_of(scenario | {"voters": "n", "protocol": "central"}, rows)
     for kpi in "shift", "false_accept_rate":
