@@ -130,6 +130,8 @@ def check_adaptive(rng, calm, rows):
     workload = calm["workload"] | {"arrivals": {"kind": "regular", "rate": "0.5 /s"}}
     scenario = calm | {"aggregator": "mean", "attacks": [attack], "workload": workload,
                        "scorer": rng.choice(["tighten.lua", "learned", {"kind": "reputation", "half_life": 2}])}
+    if calm["seed"] % 20 == 2:  # an attacker replays 256 items on a copy of the memory, which hides a stale one
+        scenario, rows = scenario | {"scorer": "tighten.lua", "stop": {"items": 75 * N_ITEMS}, "record": []}, 75 * rows
     few, everybody = outcome_of(scenario, rows), outcome_of(scenario | {"voters": "n", "protocol": "central"}, rows)
     for kpi in "shift", "false_accept_rate":
         assert str(few[kpi]) == str(everybody[kpi]), f"{kpi} {few[kpi]}, not {everybody[kpi]}: {json.dumps(scenario)}"
