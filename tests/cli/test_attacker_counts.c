@@ -114,3 +114,34 @@ TEST(a_curve_has_the_shares_that_ran)
 		"$SYNOD plot s.h5 -k line --kpi mae --x attacks.0.fraction -o x.svg --force >said && awk '/^[0-9]/ {print 100 * $1}' x.dat | xargs",
 		0, "1 2\n");
 }
+
+#define SIZED(attacks, more) \
+	"validators: 10\nprotocol: raft\nworkload: {kind: readings, quorum: n}\nstop: {items: 2}\nrecord: [predictions]\n" \
+	"attacks: " attacks "\n" more
+/* The number of attackers in each run. The file must also reproduce, since it stores the scenario with its overrides. */
+#define ATTACKERS(options) \
+	"$SYNOD run t.yaml -q --force -o t.h5 " options " >&2 && $SYNOD verify t.h5 >&2 && " \
+	"$SYNOD show t.h5 --csv --table predictions | " \
+	"awk -F, 'NR > 1 && $2 == 0 {n[$1] += $11} END {for (i = 0; i in n; i++) printf \"%d;\", n[i]}'"
+
+TEST(a_set_or_swept_number_of_attackers_replaces_the_stated_one)
+{
+	write_file("t.yaml", SIZED("[{kind: sign-flip, count: 3}]", ""));
+	prints(ATTACKERS("--set attacks.0.fraction=0.2"), "2;");
+	prints(ATTACKERS("--set 'attacks.0.nodes=[4]'"), "1;");
+	prints(ATTACKERS("--set 'sweep.attacks.0.fraction=[0.1, none, 0.4]'"), "1;3;4;");
+	prints(ATTACKERS("--set attacks.0.fraction=0.1 --set attacks.0.fraction=none"), "3;");
+	expect("$SYNOD check t.yaml --set attacks.0.fraction=0.1 --set 'attacks.0.nodes=[1]'", 1, "use only one of");
+	write_file("t.yaml", SIZED("[]", "sweep: {attacks: [[], [{kind: sign-flip, fraction: 0.3}]]}"));
+	prints(ATTACKERS("--set attacks.0.count=2"), "0;2;");
+	expect("$SYNOD check t.yaml --set attacks.1.count=2", 1, "`attacks.1.count` does not exist: `attacks` is");
+}
+
+TEST(baselines_and_shared_nodes_get_no_further_attackers)
+{
+	write_file("t.yaml", SIZED("[{kind: sign-flip, nodes: [1]}, {kind: inflation, nodes: [1]}]", ""));
+	expect("$SYNOD check t.yaml --set attacks.0.count=1", 1, "use only one of");
+	write_file(
+		"t.yaml", SIZED("[]", "sweep: {attacks: [[{kind: sign-flip, count: 0}], [{kind: sign-flip, count: 1}]]}"));
+	expect("$SYNOD check t.yaml --set attacks.0.fraction=0.2", 1, "use only one of");
+}
