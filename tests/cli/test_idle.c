@@ -201,6 +201,9 @@ static void only_first_is_noted(const char *format, const char *noted, const cha
 
 TEST(parts_that_mislead_in_training)
 {
+	only_first_is_noted("validators: 4\nworkload: fltrain\nattacks: [{kind: label-flip, count: @}, "
+						"{kind: targeted, count: 1, factor: 5}]",
+		"0", "1", "multiplying gradients by 5 ");
 	only_first_is_noted("validators: 4\nworkload: fltrain\nattacks: [{kind: targeted, @}]", "count: 1",
 		"count: 1, offset: 2", "attacks.0: `targeted` is weak in training, since multiplying gradients by 1.5");
 	only_first_is_noted("validators: 4\nworkload: fltrain\nattacks: [{kind: targeted, count: 1, factor: @}]", "3",
