@@ -30,6 +30,7 @@ struct host_with_kpis {
 	struct script_host host;
 	int (*prepare)(lua_State *lua); /* of the original host; NULL: there is none */
 	struct own_kpis kpis;
+	bool was_called; /* `kpi`, in the first reading */
 };
 
 static int record(lua_State *lua)
@@ -48,9 +49,11 @@ static int record(lua_State *lua)
 /* `kpi(name, help, summary)` returns the function that records a value. */
 static int kpi(lua_State *lua)
 {
-	struct own_kpis *kpis = &((struct host_with_kpis *)script_context(lua))->kpis;
+	struct host_with_kpis *own = script_context(lua);
+	struct own_kpis *kpis = &own->kpis;
 	struct arena *first_reading = script_of(lua)->declared.arena;
 	if (first_reading != NULL) {
+		own->was_called = true;
 		const char *help = luaL_optstring(lua, 2, "");
 		for (int i = OWN_SUM; own_summaries[i] != NULL && lua_isnoneornil(lua, 3); i++) {
 			luaL_argcheck(
@@ -81,6 +84,12 @@ const struct script_host *script_host_with_kpis(const struct script_host *host, 
 	own->host.prepare = prepare;
 	own->host.context = own;
 	return &own->host;
+}
+
+bool script_has_called_kpi(const struct script_host *host)
+{
+	assert(host->prepare == prepare);
+	return ((const struct host_with_kpis *)host->context)->was_called;
 }
 
 const struct own_kpis *own_kpis_of_script(const struct script_file *file)

@@ -48,6 +48,9 @@ void part_visit(const struct registry *registry, const struct plugin_value *valu
 /* Does part_visit find this phrase? */
 bool part_has(const struct registry *registry, const struct plugin_value *value, const char *phrase);
 
+/* Can some settings of its part give the parameter an effect, if the scenario has only this workload? */
+bool workload_lets_act(const struct plugin_value *workload, const struct param *param);
+
 /* A set of things has one bit for each entry of fact_things. */
 typedef uint64_t thing_set;
 
