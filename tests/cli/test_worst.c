@@ -221,3 +221,13 @@ TEST(the_most_profitable_deviation_completes)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+TEST(a_search_says_that_it_raises_an_own_kpi)
+{
+	write_file("right.lua", "local right = kpi('right')\nfunction aggregate(x) right(x[1] > 0) return x[1] end\n");
+	write_file("o.yaml",
+		"validators: 4\nprotocol: none\nworkload: {kind: dimweight, quorum: n}\npredictor: oracle\nstop: {items: 2}\n"
+		"aggregator: right.lua\n");
+	expect("$SYNOD explore o.yaml --worst own_right --liars 1 --runs 100 -q | tr '\\n' ' '", 0,
+		"higher than the 1 of honest validators. The search raises `own_right`. If lower values are worse");
+}
