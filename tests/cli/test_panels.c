@@ -453,3 +453,30 @@ TEST(plot_does_not_repeat_the_caveat_of_its_caption)
 		"$SYNOD run s.yaml -q -o s.h5 --force && $SYNOD plot s.h5 -o s.svg --force >said && grep skewed s.svg && ! grep caveat said",
 		0, NULL);
 }
+
+#define NAMES RUN DRAW "grep -o '^# [^:]*' f.dat"
+
+TEST(default_panels_show_the_purpose_of_a_part)
+{
+	expect_of("validators: 4\nprotocol: raft\nworkload: {kind: readings, data: walk}\nstop: {items: 10}\n"
+			  "sweep: {workload.publish.deviation: [0.001, 0.01]}\n",
+		NAMES, 0, "# live error");
+	expect_of("validators: 4\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\n"
+			  "sweep: {workload.compression: [none, top-k]}\n",
+		NAMES, 0, "# traffic of the training");
+	expect_of("validators: 7\nprotocol: raft\nworkload: {kind: uptime, quorum: n}\nstop: {items: 40}\nreplications: 2\n"
+			  "attacks: [{kind: inflation, share: -2, offset: 1, count: 2}]\nsweep: {scorer: [none, latency]}\n",
+		NAMES " | grep -i attackers", 0, NULL);
+	expect_of("validators: 4\nprotocol: raft\nworkload: {kind: dimweight, arrivals: 20 /s}\npredictor: oracle\n"
+			  "stop: {items: 300}\nmonitor: cusum\nattacks: [{kind: targeted, count: 1, from: 10 s}]\n"
+			  "sweep: {monitor.threshold: [8, 40]}\n",
+		NAMES, 0, "# time to the alarm");
+}
+
+/* Each item of chained HotStuff waits for the crashed leader's turn, so no wait stands out. */
+TEST(default_panels_keep_an_outage_that_is_not_recognised)
+{
+	expect_of("validators: 7\nworkload: requests\nstop: {items: 20}\nfaults: [{kind: crash, nodes: [0], from: 0 s}]\n"
+			  "sweep: {protocol: [pbft, chained-hotstuff]}\n",
+		NAMES, 0, "# longest outage");
+}
