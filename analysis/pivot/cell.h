@@ -19,6 +19,9 @@ void cell_estimate(struct pivot_cell *cell, const struct column *column);
 /* Does one of the run's notes concern the KPI? `note` gets the first. */
 bool find_note(const struct run_outcome *run, const char *kpi, struct note_record *note);
 
+/* Sets `by_false_alarms` in the measured cells. O(rows). */
+void mark_false_alarms(struct pivot *pivot);
+
 /* Appends the sentences of CAVEATS_OF_CHANCE. */
 void pivot_say_chance(const struct pivot *pivot, char *out, size_t size);
 

@@ -77,7 +77,10 @@ static void add_replication(
 		limit->fails_at += limits->values[rows[end]];
 		limit->ended_by[limits->outcomes[rows[end]]]++;
 	}
+	const struct run_outcome *easiest = &limits->frame->outcomes[rows[0]];
 	limit->n_never += end == 0;
+	limit->n_empty += end == 0 && limits->outcomes[rows[0]] == SEARCH_UNFINISHED &&
+		sheds_load(easiest->left.n_empty, easiest->items);
 	limit->n_always += end == n;
 	limits->hidden_overload = fmax(limits->hidden_overload, end > 0 ? hidden[rows[end - 1]] : 0);
 	limit->lowest = fmin(limit->lowest, value);

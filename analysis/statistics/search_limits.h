@@ -13,6 +13,7 @@
 struct limit {
 	size_t n;                         /* replications */
 	size_t n_never, n_always;         /* of them, those in which no value held, and in which the hardest value held */
+	size_t n_empty;                   /* those of n_never whose easiest run failed only by its items without a value */
 	size_t n_contradicting;           /* those in which a value failed although a harder one held */
 	size_t failed_row, held_row;      /* an example of it */
 	struct interval value;            /* the mean limit; NaN if n_never or n_always is above 0 */

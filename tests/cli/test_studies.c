@@ -244,3 +244,25 @@ TEST(latex_keeps_text_as_text)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+TEST(a_search_names_the_empty_items_that_fail_its_lowest_load)
+{
+	write_file("gaps.csv", "a,b,c,d\n1,2,3,4\n1,,,4\n1,2,3,4\n,2,,4\n");
+	expect_of(
+		"validators: 4\nprotocol: raft\nworkload: {kind: readings, data: gaps.csv, min_reports: 3, arrivals: poisson}\n"
+		"sweep: {workload.arrivals.rate: {from: 1 /s, to: 2 /s}}\nsearch: {largest: workload.arrivals.rate}\n",
+		RUN "2>&1 | tr '\\n' ' '", 0, "over a tenth of its items were closed without a value");
+}
+
+/* PBFT needs five delays, and Raft four. */
+TEST(the_limits_of_a_search_are_drawn_and_compared)
+{
+	expect_of(SMALL "sweep: {protocol: [raft, pbft], validators: [4, 5, 7],\n"
+					"  network.latency: {from: 1 ms, to: 50 ms, step: 1 ms}}\n"
+					"search: {largest: network.latency, while: latency_max_s < 102 ms}\n",
+		RUN "--force -o s.h5 >&2 && $SYNOD plot s.h5 --x validators -o f.svg >&2 && "
+			"grep -A 1 '^# largest' f.dat | grep '^4' | cut -d ' ' -f 2 | xargs",
+		0, "25 20\n");
+	expect("$SYNOD stats s.h5 --by protocol --csv", 0, "-0.005");
+	expect("$SYNOD stats s.h5 --by protocol --kpi limit", 0, "share of runs that were cut off");
+}
