@@ -136,6 +136,9 @@ static const char *error_sentence(const struct figure_job *job)
 	if (job_kpi(job, "accuracy") != NULL) {
 		return " The error is the share of wrong decisions.";
 	}
+	if (job_kpi(job, "row_mae") != NULL) {
+		return " The error is the absolute error of a vector's mean.";
+	}
 	return " The error is the decisions' mean absolute error.";
 }
 

@@ -50,11 +50,14 @@ KPI_IS(rmse, sqrt(mean_of(run->lab, squared)))
 KPI_IS(corruption_rate, mean_of(run->lab, is_corrupted))
 
 const struct kpi_table accuracy_kpis = {
-	.kpis = (const struct kpi[]){{KPI(VALUE, "mae", "mean absolute error", mae), .importance = KPI_OUTCOME,
-									 .unit = UNIT_OF_VALUES, .shown = {.heading = "mae", .decimals = 4},
-									 .help = "mean absolute error of the decided values"},
+	.kpis = (const struct
+		kpi[]){{KPI(VALUE, "mae", "mean absolute error", mae), .importance = KPI_OUTCOME, .unit = UNIT_OF_VALUES,
+				   .shown = {.heading = "mae", .decimals = 4},
+				   .help =
+					   "mean absolute error of the decided values; a vector counts as the mean of its numbers, unlike in `row_mae`"},
 		{KPI(VALUE, "rmse", "root mean square error", rmse), .repeats = KPI_REDUNDANT, .unit = UNIT_OF_VALUES,
-			.help = "root mean squared error of the decided values"},
+			.help =
+				"root mean squared error of the decided values; a vector counts as the mean of its numbers, unlike in `row_rmse`"},
 		{KPI(SHARE, "corruption_rate", "corrupted decisions", corruption_rate), .importance = KPI_OUTCOME,
 			.share_of = "decided", .shown = {.heading = "corrupted", .decimals = 4},
 			.help =
