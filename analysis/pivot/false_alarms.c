@@ -11,23 +11,37 @@
 /* Below this multiple of the honest predictions' rate of rejections, false alarms explain most rejections of false ones. */
 #define BEYOND_CHANCE 2
 
-/* Writes each cell's mean of another KPI; NaN: its runs lack this KPI. */
-static void read_means(const struct pivot *pivot, const char *kpi, double *means)
+struct sums {
+	double n, values, squares;
+};
+
+/* Sums another KPI over the runs of each cell. The caller frees the result. */
+static struct sums *read_sums(const struct pivot *pivot, const char *kpi)
 {
 	const struct frame *frame = pivot->request.frame;
-	double *values = memory_zeroed(frame->n_rows, sizeof(*values)), *counts = memory_zeroed(pivot->n, sizeof(*counts));
+	struct sums *of_cells = memory_zeroed(pivot->n, sizeof(*of_cells));
+	double *values = memory_zeroed(frame->n_rows, sizeof(*values));
 	const bool is_known = frame_values(frame, kpi, values);
 	for (size_t row = 0; row < frame->n_rows && is_known; row++) {
 		if (pivot->of_row[row] != SIZE_MAX && !isnan(values[row])) {
-			means[pivot->of_row[row]] += values[row];
-			counts[pivot->of_row[row]]++;
+			struct sums *sums = &of_cells[pivot->of_row[row]];
+			sums->n++;
+			sums->values += values[row];
+			sums->squares += values[row] * values[row];
 		}
 	}
-	for (size_t i = 0; i < pivot->n; i++) {
-		means[i] = counts[i] > 0 ? means[i] / counts[i] : (double)NAN;
-	}
-	free(counts);
 	free(values);
+	return of_cells;
+}
+
+/* A few rejections can exceed any multiple by chance, so a share of at most a half loses its standard error. */
+static double surely_rejected(const struct sums *accepted)
+{
+	const double mean = accepted->values / accepted->n;
+	if (accepted->n < 2 || mean < .5) {
+		return 1 - mean;
+	}
+	return 1 - mean - sqrt(fmax(accepted->squares / accepted->n - mean * mean, 0) / (accepted->n - 1));
 }
 
 void mark_false_alarms(struct pivot *pivot)
@@ -35,13 +49,14 @@ void mark_false_alarms(struct pivot *pivot)
 	if (pivot->n == 0 || pivot->column == NULL || !words_have("detection_s detection_items", pivot_kpi(pivot))) {
 		return;
 	}
-	double *missed = memory_zeroed(2 * pivot->n, sizeof(*missed)), *alarms = missed + pivot->n;
-	read_means(pivot, "false_accept_rate", missed);
 	const bool is_old = schema_find(pivot->request.frame->schema, "honest_reject_rate") < 0;
-	read_means(pivot, is_old ? "false_reject_rate" : "honest_reject_rate", alarms);
+	struct sums *accepted = read_sums(pivot, "false_accept_rate");
+	struct sums *alarms = read_sums(pivot, is_old ? "false_reject_rate" : "honest_reject_rate");
 	for (size_t i = 0; i < pivot->n; i++) {
 		struct pivot_cell *cell = &pivot->cells[i];
-		cell->by_false_alarms = cell->counts.n_valued > 0 && 1 - missed[i] < BEYOND_CHANCE * alarms[i];
+		cell->by_false_alarms = cell->counts.n_valued > 0 && accepted[i].n > 0 && alarms[i].values > 0 &&
+			surely_rejected(&accepted[i]) < BEYOND_CHANCE * alarms[i].values / alarms[i].n;
 	}
-	free(missed);
+	free(accepted);
+	free(alarms);
 }
