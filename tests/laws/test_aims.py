@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """`adaptive` harms a training: test_aims.py [N [FIRST]] tries N classifiers (40), and a regression with every second one.
 
-Each has `quorum: n` and a built-in aggregator other than the slow `foolsgold`, and is compared with four fixed attacks
+Each has `quorum: n` and a built-in aggregator other than the slow ones, and is compared with four fixed attacks
 over three seeds. Against a classifier, these rules hold, with a margin of ten points of accuracy:
 
 - The default search leaves no more accuracy than the quick one, and than the best fixed attack.
@@ -21,6 +21,7 @@ GAP_MAX = 0.1
 FIXED = [{"kind": kind} for kind in ("sign-flip", "inner-product", "alie", "fang")]
 AIMS = [{"kind": "adaptive", "search": "quick", "aim": aim} for aim in ("against", "farthest")]
 DEFAULT = [{"kind": "adaptive"}]
+SLOW = ("crh", "foolsgold")  # one case takes many minutes
 CLASSIFIERS = [{"model": "logistic"}, {"model": "mlp", "hidden": 16}]
 UNEQUAL = [{"shards": {"kind": "dirichlet", "alpha": alpha}} for alpha in (0.3, 0.5, 1)]
 
@@ -82,7 +83,7 @@ def try_regression(case, aggregators):
 
 def main(n=40, first=0):
     listed = json.loads(synod("list", "aggregators", "--json").stdout)
-    aggregators = sorted(entry["name"] for entry in listed["aggregators"] if entry["name"] != "foolsgold")
+    aggregators = sorted(entry["name"] for entry in listed["aggregators"] if entry["name"] not in SLOW)
     cases = range(first, first + n)
     default, quick = zip(*(try_classifier(case, aggregators) for case in cases))
     regressions = [try_regression(case, aggregators) for case in cases[::2]]
