@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Six laws of the outputs about many runs: test_outputs.py [N [LAW [FIRST]]] tries N random sweeps of each.
+"""Seven laws of the outputs about many runs: test_outputs.py [N [LAW [FIRST]]] tries N random sweeps of each.
 
 means: each output has the means, intervals and counts that means.py computes from the single runs.
 spelling: scenarios that differ only in spelling or in written defaults have the same tables, figures and report.
@@ -7,8 +7,10 @@ diverged: `stats` has the same p-values in every unit, and prints no `nan` for e
 happened: no output states what did not happen, or draws what the table hides (happened.py).
 table: by default, `run` prints one table that fits the width, has each point once, and shows the means of the CSV.
 across: `--across` has the cells and the verdicts of the long table, and only best means are bold (across.py).
+labels: no figure or table misnames a number, also of a search, a vector or several sessions (labels.py).
 
-The variable SYNOD names the program, and JOBS limits the processes. gnuplot draws every 50th sweep."""
+The variable SYNOD names the program, and JOBS limits the processes. gnuplot draws every 50th sweep. Unless it
+is named, the slow law `labels` gets a twelfth of the sweeps."""
 import copy
 import difflib
 import functools
@@ -31,9 +33,10 @@ try:
     import pandas as pd
 
     import means
+    from labels import law_of_labels
     from means import Cell
 except ModuleNotFoundError:
-    print("NOT TRIED, for want of pandas or SciPy")
+    print("NOT TRIED, for want of pandas, SciPy or scikit-learn")
     sys.exit(77)
 from across import law_of_across
 from diverged import law_of_diverged
@@ -539,6 +542,10 @@ def law_of_columns(sweep: Sweep, rng: random.Random, folder: Path, number: int) 
     return []
 
 
+def law_of_names(sweep: Sweep, rng: random.Random, folder: Path, number: int) -> list[str]:
+    return law_of_labels(rng, Program(folder / "a", False), number, seen)
+
+
 def try_sweep(name: str, verbose: bool, number: int) -> tuple[list[str], Counter]:
     rng = random.Random(number)
     seen.clear()
@@ -566,8 +573,9 @@ def try_law(name: str, first: int, n: int) -> bool:
 
 
 LAWS = {"means": law_of_means, "spelling": law_of_spelling, "diverged": law_of_extremes, "table": law_of_table,
-        "happened": law_of_events, "across": law_of_columns}
+        "happened": law_of_events, "across": law_of_columns, "labels": law_of_names}
 
 if __name__ == "__main__":
     size, start = int((sys.argv[1:] or ["2000"])[0]), int((sys.argv[3:] or ["0"])[0])
-    sys.exit(not all([try_law(law, start, size) for law in sys.argv[2:3] or LAWS]))
+    sizes = dict.fromkeys(sys.argv[2:3], size) or dict.fromkeys(LAWS, size) | {"labels": max(size // 12, min(size, 8))}
+    sys.exit(not all([try_law(law, start, n) for law, n in sizes.items()]))
