@@ -122,7 +122,8 @@ class Result:
         """Rules 1 and 2. Without a requested KPI, the values may be those of any KPI."""
         name, scale = name_and_scale(label)
         values = np.array(values, float) / scale
-        fitting = {it for it in ([kpi] if kpi else truth.select_dtypes("number")) if are_among(values, truth[it], share)}
+        candidates = [kpi] if kpi else truth.select_dtypes("number")
+        fitting = {it for it in candidates if are_among(values, truth[it], share)}
         self.expect(output, bool(fitting), f"`{label}` has {values}, which are not the values of {kpi or 'any KPI'}")
         if fitting:
             self.meanings[name] = self.meanings.get(name, fitting) & fitting
@@ -259,13 +260,14 @@ class Result:
         for _, rows in self.figure("sources", "-w", f"run={run}")[:1]:
             table = pd.read_csv(self.synod.folder / "t.csv")[:len(self.table("readings", run))]
             is_error = "mean absolute error" in self.synod.read("f.gp")
-            right = [mean_absolute_error(table.truth, table[it]) if is_error else 100 * (table.truth == table[it]).mean()
-                     for it in "abcd"]
+            measure = mean_absolute_error if is_error else lambda truth, reports: 100 * (truth == reports).mean()
+            right = [measure(table.truth, table[it]) for it in "abcd"]
             self.expect("sources", are_among(rows[:, 1], right), f"{rows[:, 1]}, but the table gives {right}")
 
     def confusion(self, run: int) -> None:
         for _, rows in self.figure("confusion", "-w", f"run={run}")[:1]:
-            self.expect("confusion", are_among(rows[:, 2] / 100, [0, *self.table("confusion", run).share]), "other shares")
+            shares = [0, *self.table("confusion", run).share]
+            self.expect("confusion", are_among(rows[:, 2] / 100, shares), "other shares")
 
     def strategies(self, run: int) -> None:
         for label, _, _, y in self.curves("strategies", "-w", f"run={run}"):

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""`adaptive` harms a training: test_aims.py [N [FIRST]] tries N classifiers (40), and a regression with every second one.
+"""`adaptive` harms a training: test_aims.py [N [FIRST]] tries N classifiers (40), and half as many regressions.
 
 Each has `quorum: n` and a built-in aggregator other than the slow ones, and is compared with four fixed attacks
 over three seeds. Against a classifier, these rules hold, with a margin of ten points of accuracy:
