@@ -8,7 +8,7 @@
 #ifndef NORMALISE_SPELLING_H
 #define NORMALISE_SPELLING_H
 
-#include "params.h"
+#include "declared_keys.h"
 
 struct respelling {
 	struct respelling *next;
@@ -22,7 +22,8 @@ struct speller {
 	struct diagnostics *diagnostics;
 	struct respelling *first, *last; /* in the order of the file */
 	struct respelling *noted;
-	bool restructured; /* the tree has other lists and maps than the text */
+	struct declarations declared; /* the user's own keys keep their spelling, and so do their values */
+	bool restructured;            /* the tree has other lists and maps than the text */
 };
 
 /* Corrects a map of the top level. */

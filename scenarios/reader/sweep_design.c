@@ -142,6 +142,8 @@ static bool read_table(struct design *design, const struct tree *name)
 			read_column(design, table, column, unit, source));
 	}
 	struct speller speller = {.table = scenario_params, .arena = design->arena, .diagnostics = design->diagnostics};
+	speller.declared = (struct declarations){design->arena, file->directory};
+	declarations_collect(&speller.declared, NULL, design->root);
 	spell_setting(&speller, "zip", map);
 	put_section(design, "zip", map);
 	return true;

@@ -1,0 +1,357 @@
+#!/usr/bin/env python3
+"""The parameters of a rule in Python are keys. A sweep of one equals the rules that the user would have made."""
+import dataclasses
+import functools
+import json
+import typing
+from pathlib import Path
+
+from common import Case, main, synod
+from test_own_code import defined, notes_of
+
+import numpy
+import pandas
+
+partial = functools.partial
+VALUES = numpy.sort(numpy.random.default_rng(3).normal(20, 1, (4, 5)))
+BASE = {"protocol": "raft", "record": ["decisions"],
+        "workload": {"kind": "readings", "data": pandas.DataFrame(VALUES, columns=[*"abcde"]), "quorum": "n",
+                     "arrivals": {"kind": "regular", "rate": "1 /s"}}}
+ATTACKED = {"validators": 5, "protocol": "raft", "aggregator": "mean", "stop": {"items": 8},
+            "workload": {"kind": "readings", "quorum": "n"}, "attacks": [{"kind": "targeted", "count": 1, "offset": 4}]}
+
+
+def quantile(x, k=.5):
+    return numpy.quantile(x, k)
+
+
+def nth(x, *, k):
+    return x[k]
+
+
+def either(x, k=True):
+    return x.max() if k else x.min()
+
+
+def named(x, k="off"):
+    return ["off", "none", "3", "auto", "", None, 4, .5, numpy.inf].index(k)
+
+
+def weighted(x, k=None):
+    return numpy.average(x, weights=k)
+
+
+def applied(x, k=numpy.mean):
+    return k(x)
+
+
+def doubled(function):
+    @functools.wraps(function)
+    def wrapper(*arguments, **keys):
+        return 2 * function(*arguments, **keys)
+    return wrapper
+
+
+class Smooth:
+    def __init__(self, k=.5, start=0):
+        self.k, self.start, self.mean = k, start, start
+
+    def __call__(self, x):
+        self.mean += self.k * (x.mean() - self.mean)
+        return self.mean
+
+    def twice(self, x):
+        return self(x) + self(x)
+
+
+class Child(Smooth):
+    def __init__(self, k=1., gain=.25):
+        super().__init__(gain, start=k)
+        self.gain = gain
+
+
+class Trust:
+    """Its first state follows from the parameter."""
+
+    def __init__(self, n, k=.5):
+        self.n, self.trust = n, numpy.full(n, k)
+
+    def __call__(self, x):
+        self.trust = self.trust + 1 / x
+        return self.trust @ x
+
+
+class Trained:
+    def __init__(self, k=1):
+        self.k = k
+        self.weights = numpy.polyfit(range(6), numpy.arange(6) ** 3, k)
+
+    def __call__(self, x):
+        return numpy.polyval(self.weights, x[0])
+
+
+class Seeded:
+    def __init__(self, k=0):
+        self.offset = numpy.random.default_rng(k).normal()
+
+    def __call__(self, x):
+        return x[0] + self.offset
+
+
+class Closing:
+    def __init__(self, k=1):
+        self.k, self.step = k, lambda x: x[0] * self.k + k
+
+    def __call__(self, x):
+        return self.step(x)
+
+
+class Called:
+    def __call__(self, x, k=0):
+        return x[k]
+
+
+@dataclasses.dataclass
+class Data:
+    k: int = 1
+    seen: list = dataclasses.field(default_factory=list)
+
+    def __call__(self, x):
+        self.seen.append(x[0])
+        return sum(self.seen[-self.k:])
+
+
+@dataclasses.dataclass(frozen=True)
+class Frozen:
+    k: float = 1
+    shift: float = 0
+
+    def __call__(self, x):
+        return self.k * x[0] + self.shift
+
+
+@dataclasses.dataclass(slots=True)
+class Slots:
+    k: float = 1
+    shift: float = 0
+
+    def __call__(self, x):
+        return self.k * x[0] + self.shift
+
+
+class Tuple(typing.NamedTuple):
+    k: float = 1
+    shift: float = 0
+
+    def __call__(self, x):
+        return self.k * x[0] + self.shift
+
+
+class Derived:
+    def __init__(self, k=1, fall=None):
+        self.k, self.fall = k, fall or 2 * k
+
+    def __call__(self, x):
+        return self.k * x[0] + self.fall
+
+
+class Product:
+    def __init__(self, k=0, b=1):
+        self.product = k * b
+
+    def __call__(self, x):
+        return x[0] + self.product
+
+
+class Percent:
+    def __init__(self, k=1, share=10):
+        self.k, self.share = k, share / 100
+
+    def __call__(self, x):
+        return self.k * x[0] + self.share
+
+
+class Random:
+    def __init__(self, k=1):
+        self.k, self.offset = k, numpy.random.normal()
+
+    def __call__(self, x):
+        return self.k * x[0] + self.offset
+
+
+def used(k=.5):
+    rule = Smooth(k)
+    rule(VALUES[0])
+    return rule
+
+
+def with_keyword(function):
+    return lambda **given: partial(function, **given)
+
+
+# Each case makes the user's rule with its default of `k`, or with one of the values.
+EQUAL = {
+    "a default": (with_keyword(quantile), [0, .3, 1]),
+    "no default": (with_keyword(nth), [1, 3]),
+    "a partial": (lambda k=4: partial(nth, k=k), numpy.arange(2)),
+    "a lambda": (with_keyword(lambda x, k=1: x[0] * k), [-1e-9, 1 / 3]),
+    "booleans": (with_keyword(either), [False, True]),
+    "texts and others": (with_keyword(named), ["off", "none", "3", "auto", "", None, 4, .5, numpy.inf]),
+    "lists and arrays": (with_keyword(weighted), [None, [1, 2, 3, 4, 5], numpy.arange(5.) ** 2]),
+    "functions": (with_keyword(applied), [numpy.median, max, quantile]),
+    "a decorator": (with_keyword(doubled(quantile)), [.1, .9]),
+    "an object": (partial(Smooth, start=15), [.1, .9]),
+    "a method": (lambda **given: Smooth(**given).twice, [.1, .9]),
+    "a subclass": (partial(Child, gain=.75), [3, 9]),
+    "a first state": (partial(Trust, 5), [.1, .9]),
+    "a training": (Trained, [1, 2]),
+    "a seed": (Seeded, [1, 2]),
+    "a closure": (Closing, [2, 3]),
+    "a parameter of the call": (lambda **given: partial(Called(), **given) if given else Called(), [1, 2]),
+    "a dataclass": (Data, [1, 3]),
+    "a frozen one": (partial(Frozen, shift=2), [.5, 2]),
+    "slots": (partial(Slots, shift=2), [.5, 2]),
+    "a named tuple": (partial(Tuple, shift=2), [.5, 2]),
+    "a given argument": (partial(Derived, fall=7), [2, 3]),
+    "a derived argument": (Derived, [2, 3]),
+    "a converted default": (Percent, [2, 3])}
+# The object does not show what the user gave its constructor.
+NOTED = {"`Derived` derives `fall`": partial(Derived, fall=2),
+         "`Product` does not keep its argument `b`": partial(Product, b=5)}
+REFUSED = [(used, "trained or changed it later"), (partial(Percent, share=20), "converts an argument"),
+           (Random, "draws random numbers"), (partial(Seeded, 4), "lacks the attribute `k`")]
+
+
+def decisions_of(rule, values):
+    result, notes = notes_of(BASE, aggregator=rule, sweep={"aggregator.k": values}, jobs=1)
+    return result["decisions"].pivot(index="run", columns="item", values="value").to_numpy(), notes
+
+
+def in_a_loop(make, values):
+    return [list(map(make(k=k), VALUES)) for k in values]
+
+
+class Sweeps(Case):
+    def test_a_sweep_equals_the_fixed_rules(self):
+        for name, (make, values) in EQUAL.items():
+            with self.subTest(name):
+                numpy.testing.assert_allclose(decisions_of(make(), values)[0], in_a_loop(make, values), 1e-6)
+
+    def test_a_sweep_that_differs_has_a_note(self):
+        for reason, make in NOTED.items():
+            decisions, notes = decisions_of(make(), [2, 3])
+            self.assertFalse(numpy.allclose(decisions, in_a_loop(make, [2, 3])))
+            self.assertIn(reason, notes)
+
+    def test_an_object_that_its_constructor_does_not_repeat_is_refused(self):
+        for make, reason in REFUSED:
+            self.assertRaisesRegex(TypeError, reason, decisions_of, make(), [2, 3])
+
+    def test_a_class_of_a_module_with_a_global_object(self):
+        module = defined("class Rule:\n def __init__(self, k=1): self.k = k\n"
+                         " def __call__(self, x): return helper(x)\n"
+                         "def helper(x): return RULE.k * x[0]\nRULE = Rule()", True)
+        numpy.testing.assert_allclose(decisions_of(module["RULE"], [2, 3])[0], [2 * VALUES[:, 0], 3 * VALUES[:, 0]])
+
+
+def noisy(honest, offset=1., direction="down"):
+    return honest.mean() + offset * {"down": -1, "UP": 1}[direction] + numpy.random.normal()
+
+
+def near(x, halflife=1., threshold=1.):
+    return .5 ** (abs(x - numpy.median(x)) * threshold / halflife)
+
+
+class Pay:
+    """Its two methods share a state."""
+
+    def __init__(self, power=1.):
+        self.power, self.n = power, 0
+
+    def credit(self, reports):
+        self.n += 1
+        return numpy.ones(len(reports))
+
+    def weights(self, participants):
+        return numpy.arange(1, len(participants) + 1) ** self.power + self.n
+
+
+class Keys(Case):
+    def assert_equal_runs(self, swept, fixed, kpi):
+        self.assertEqual(list(swept.runs[kpi]), list(fixed.runs[kpi]))
+        self.assertEqual(swept.runs[kpi].nunique(), len(swept.runs))
+
+    def test_two_attacks_with_one_function_draw_as_fixed_ones(self):
+        def attacks(first, second):
+            return [synod.rule(first, nodes=[0]), synod.rule(second, nodes=[1])]
+
+        swept = synod.run(ATTACKED, {"attacks.1.direction": "UP"}, attacks=attacks(noisy, noisy), jobs=1,
+                          sweep={"attacks.0.offset": [5, 9]})
+        second = partial(noisy, direction="UP")
+        fixed = synod.run(ATTACKED, jobs=1, sweep={"attacks": [attacks(partial(noisy, offset=offset), second)
+                                                               for offset in (5, 9)]})
+        self.assert_equal_runs(swept, fixed, "mae")
+
+    def test_a_reward_rule_keeps_its_shared_state(self):
+        def rule(pay):
+            return synod.rule(pay.weights, credit=pay.credit)
+
+        swept = synod.run(ATTACKED, rewards=rule(Pay()), sweep={"rewards.power": [0, 2]}, jobs=1)
+        fixed = synod.run(ATTACKED, sweep={"rewards": [rule(Pay(0)), rule(Pay(2))]}, jobs=1)
+        self.assert_equal_runs(swept, fixed, "reward_gini")
+
+    def test_the_keys_of_synod_keep_their_meaning(self):
+        result, notes = notes_of(ATTACKED, scorer=near, sweep={"scorer.threshold": [.001, .5]}, jobs=1)
+        self.assertIn("whose key is `scorer.own_threshold`", notes)
+        self.assertEqual(list(result.runs.detection_recall), [0, 1])
+        result = synod.run(ATTACKED, scorer=near, sweep={"scorer.own_threshold": [.001, 1]}, jobs=1)
+        self.assertEqual(list(result.runs.detection_recall), [0, 1])
+
+    def test_labels_show_the_values_that_hold(self):
+        rules = [partial(near, halflife=7, threshold=2), synod.rule(partial(near, halflife=7), own_threshold=3)]
+        runs = synod.run(ATTACKED, sweep={"scorer": rules, "scorer.halflife": [1]}, jobs=1).runs
+        self.assertEqual(list(runs.scorer), ["near(threshold=2)", "near(threshold=3)"])
+
+    def test_an_unknown_key_gets_the_parameters(self):
+        with self.assertRaisesRegex(synod.Error, "parameters of `near` are: halflife, own_threshold"):
+            synod.run(ATTACKED, {"scorer.decay": 1}, scorer=near)
+        with self.assertRaisesRegex(synod.Error, "sweep whole rules"):
+            synod.run(ATTACKED, sweep={"scorer": ["mad", near], "scorer.halflife": [1, 2]})
+
+
+def offset_by(x, a=0., b=1):
+    return x.mean() + a * b
+
+
+class Studies(Case):
+    EXACT = {"validators": 3, "protocol": "raft", "workload": {"kind": "readings", "noise": 0}, "stop": {"items": 2},
+             "aggregator": offset_by}
+
+    def test_a_search_and_a_sample(self):
+        result = synod.run(self.EXACT, sweep={"aggregator.a": {"from": 1, "to": 8}}, jobs=1,
+                           search={"largest": "aggregator.a", "while": "mae < 2.5"})
+        self.assertTrue(2.4 < result.runs.query("mae < 2.5")["aggregator.a"].max() < 2.5)
+        runs = synod.run(self.EXACT, sample={"kind": "sobol", "points": 8}, jobs=1,
+                         sweep={"aggregator.a": {"from": 1, "to": 2}, "aggregator.b": {"from": 1, "to": 4}}).runs
+        numpy.testing.assert_allclose(runs.mae, runs["aggregator.a"] * runs["aggregator.b"], 1e-5)
+        self.assertEqual([(runs[key] % 1 == 0).all() for key in ("aggregator.a", "aggregator.b")], [False, True])
+
+    def test_figures_archives_and_reuse(self):
+        grid = {"aggregator.a": [.5, 1.5, 4.], "aggregator.b": [1, 2]}
+        result = synod.run(self.EXACT, sweep=grid, output="grid.h5", jobs=1)
+        for kind in "line", "heat":
+            data = result.plot(kind, kpi="mae").data
+            numpy.testing.assert_allclose(data["the number" if kind == "heat" else "mean absolute error"], [.5, 1.5, 4, 1, 3, 8], 1e-5)
+        synod.call("pack", "grid.h5", output="grid.zip")
+        synod.call("verify", "grid.zip", allow_external=True, jobs=1)
+        more, notes = notes_of(self.EXACT, sweep={**grid, "aggregator.a": [1.5, 2.5]}, reuse=result, jobs=1)
+        numpy.testing.assert_allclose(more.runs.mae, [1.5, 3, 2.5, 5], 1e-5)
+        self.assertIn("2 of its 6 runs are reused", notes)
+
+    def test_a_scenario_file_and_a_nested_sweep(self):
+        Path("s.yaml").write_text(json.dumps({**self.EXACT, "aggregator": "mean"}))
+        runs = synod.run("s.yaml", {"aggregator.b": 3}, aggregator=offset_by, sweep={"aggregator": {"a": [1, 2]}}).runs
+        numpy.testing.assert_allclose(runs.mae, [3, 6], 1e-5)
+
+
+main()
