@@ -11,6 +11,7 @@
 
 #define SETTINGS_MAX 64
 #define SETTING_WIDTH 24 /* longer settings have numbers */
+#define EXPLAINED 600    /* characters; a longer setting is shortened even below the table */
 #define FEW_ROWS 12      /* that many rows are never divided into several tables */
 #define MUCH_SHORTER 3   /* a table of its own has this many times fewer rows */
 
@@ -61,6 +62,13 @@ void text_table_number(struct text_table *table, double value)
 		snprintf(text, sizeof(text), "%.5g", value);
 	}
 	text_table_cell(table, text);
+}
+
+void text_table_explain(FILE *out, const char *const *texts, size_t n, size_t i)
+{
+	char *text = text_among(texts, n, i, EXPLAINED);
+	fputs(text, out);
+	free(text);
 }
 
 bool text_table_label(char label[TEXT_LABEL_MAX], const char *text, size_t number)
@@ -494,7 +502,12 @@ static void leave_out_settings(struct layout *layout, struct sentence *list)
 /* Replaces long values of these settings by numbers, and adds them to the list. */
 static void number_settings(const struct layout *layout, uint64_t settings, struct sentence *list)
 {
-	for (size_t i = 0; i < layout->n_rows * layout->n_settings; i++) {
+	const size_t n = layout->n_rows * layout->n_settings;
+	char **whole = memory_zeroed(n + 1, sizeof(*whole)); /* column after column */
+	for (size_t i = 0; i < n; i++) {
+		whole[i] = memory_copy_text(cell(layout, i % layout->n_rows, i / layout->n_rows));
+	}
+	for (size_t i = 0; i < n; i++) {
 		size_t row = i / layout->n_settings, c = i % layout->n_settings, first = same(layout, row, c);
 		char **here = &layout->table->cells[row * layout->table->n_columns + c], label[TEXT_LABEL_MAX];
 		if ((settings >> c & 1) == 0 || layout->table->headings[c].kind == TEXT_NAME) {
@@ -502,11 +515,17 @@ static void number_settings(const struct layout *layout, uint64_t settings, stru
 		}
 		if (first == row && text_table_label(label, *here, list->n_words + 1)) {
 			sentence_open(list);
-			fprintf(list->stream, "(%zu)  %s\n", ++list->n_words, *here);
+			fprintf(list->stream, "(%zu)  ", ++list->n_words);
+			text_table_explain(list->stream, (const char *const *)whole + c * layout->n_rows, layout->n_rows, row);
+			fputc('\n', list->stream);
 		}
 		free(*here);
 		*here = memory_copy_text(first == row ? label : cell(layout, first, c));
 	}
+	for (size_t i = 0; i < n; i++) {
+		free(whole[i]);
+	}
+	free(whole);
 }
 
 /* Prints the table with these settings, in which values with the same rows are joined. */

@@ -349,7 +349,9 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 	n_long = 0;
 	for (size_t level = 0; level < grouping->n_levels; level++) {
 		if (text_table_label(table.names[level], grouping->names[level], n_long + 1)) {
-			fprintf(out, "%s(%zu)  %s\n", n_long == 0 ? "\n" : "", n_long + 1, grouping->names[level]);
+			fprintf(out, "%s(%zu)  ", n_long == 0 ? "\n" : "", n_long + 1);
+			text_table_explain(out, (const char *const *)grouping->names, grouping->n_levels, level);
+			fputc('\n', out);
 			n_long++;
 		}
 	}

@@ -137,8 +137,25 @@ struct wide_column {
 	size_t kpi, first; /* a column and a row of the long table */
 };
 
+/* Says what the column with this number stands for, which begins with the entry `first`. */
+static void explain_column(const struct crossing *crossing, size_t number, size_t first)
+{
+	char **names = memory_zeroed(crossing->n, sizeof(*names));
+	for (size_t i = 0; i < crossing->n; i++) {
+		names[i] = name_column(crossing, crossing->entries[i].column);
+	}
+	fprintf(crossing->remarks, "Column (%zu) is ", number);
+	text_table_explain(crossing->remarks, (const char *const *)names, crossing->n, first);
+	fputs(".\n", crossing->remarks);
+	for (size_t i = 0; i < crossing->n; i++) {
+		free(names[i]);
+	}
+	free(names);
+}
+
 /* A long heading stands below a table in the terminal. A paper says above bare numbers what they are. */
-static void add_column(const struct crossing *crossing, struct text_table *table, size_t kpi, const char *name)
+static void add_column(
+	const struct crossing *crossing, struct text_table *table, size_t kpi, size_t first, const char *name)
 {
 	const struct text_heading *headings = crossing->from->text.headings;
 	const size_t key = crossing->from->n_row_keys, number = table->n_columns - key + 1;
@@ -150,7 +167,7 @@ static void add_column(const struct crossing *crossing, struct text_table *table
 		return;
 	}
 	if (text_table_label(label, name, number)) {
-		fprintf(crossing->remarks, "Column (%zu) is %s.\n", number, name);
+		explain_column(crossing, number, first);
 	}
 	text_table_column_under(table, headings[kpi].text, label);
 }
@@ -175,7 +192,7 @@ static void add_columns(const struct crossing *crossing, struct text_table *tabl
 			char *name = name_column(crossing, first);
 			if (has_value) {
 				columns[table->n_columns] = (struct wide_column){kpi, first};
-				add_column(crossing, table, kpi, name);
+				add_column(crossing, table, kpi, first, name);
 			} else if (mark > 0) {
 				fprintf(crossing->remarks,
 					"The column for %s has no value of %s, and is left out (" PAPER_DAGGER "%zu).\n", name,

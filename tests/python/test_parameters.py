@@ -312,6 +312,16 @@ class Keys(Case):
         runs = synod.run(ATTACKED, sweep={"scorer": rules, "scorer.halflife": [1]}, jobs=1).runs
         self.assertEqual(list(runs.scorer), ["near(threshold=2)", "near(threshold=3)"])
 
+    def test_only_people_get_a_long_name_shortened(self):
+        matrices = [numpy.eye(20), numpy.eye(20) * 2]
+        rules = [partial(lambda x, m: x.mean() * m[0, 0], m=matrix) for matrix in matrices]
+        result = synod.run(ATTACKED, sweep={"aggregator": rules, "validators": [4, 5]}, replications=2, jobs=1)
+        self.assertEqual(list(result.runs.aggregator.unique()), [f"lambda(m={matrix!r})" for matrix in matrices])
+        across = synod.call("show", result, across="aggregator", kpi="mae")
+        for text in map(str, [result, result.stats("mae", by="aggregator"), result.latex("mae"), across]):
+            self.assertIn("[[2.", text.replace("{[}", "["))
+            self.assertLess(text.count("0., 0., 0., 0."), 12, text)
+
     def test_an_unknown_key_gets_the_parameters(self):
         with self.assertRaisesRegex(synod.Error, "parameters of `near` are: halflife, own_threshold"):
             synod.run(ATTACKED, {"scorer.decay": 1}, scorer=near)

@@ -54,6 +54,8 @@ void text_table_number(struct text_table *table, double value);
 /* Writes the short form of a long setting, "pbft (2)", or the text itself. Returns whether it is long. */
 #define TEXT_LABEL_MAX 128
 bool text_table_label(char label[TEXT_LABEL_MAX], const char *text, size_t number);
+/* Prints the text that such a short form stands for. A very long one, as with a matrix, is shortened among the others. */
+void text_table_explain(FILE *out, const char *const *texts, size_t n, size_t i);
 /* Prints the table, if it has rows, and releases it. For at most some hundred rows. Returns whether its rows fit. */
 bool text_table_print(struct text_table *table, size_t width, FILE *out);
 

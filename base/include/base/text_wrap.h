@@ -14,6 +14,12 @@ void text_append(char *out, size_t size, const char *format, ...) __attribute__(
 
 /* The number of characters of a UTF-8 text. */
 size_t text_n_characters(const char *text);
+/* The rest of it after k characters, which may be empty. */
+const char *text_after(const char *text, size_t k);
+
+/* A copy of texts[i], which the caller frees. If it has more than `n_whole` characters, it keeps only its beginning, and the
+ * first place where it differs from each other text. */
+char *text_among(const char *const *texts, size_t n, size_t i, size_t n_whole);
 
 /* Prints lines of at most `width` characters if possible; 0: any number. The rest of a line is indented like its second
  * column, which begins after two blanks or more, or else like the line. */
