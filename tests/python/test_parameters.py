@@ -349,9 +349,9 @@ class Studies(Case):
     def test_figures_archives_and_reuse(self):
         grid = {"aggregator.a": [.5, 1.5, 4.], "aggregator.b": [1, 2]}
         result = synod.run(self.EXACT, sweep=grid, output="grid.h5", jobs=1)
-        for kind in "line", "heat":
+        for kind, column in ("line", "mean absolute error"), ("heat", "the number"):
             data = result.plot(kind, kpi="mae").data
-            numpy.testing.assert_allclose(data["the number" if kind == "heat" else "mean absolute error"], [.5, 1.5, 4, 1, 3, 8], 1e-5)
+            numpy.testing.assert_allclose(data[column], [.5, 1.5, 4, 1, 3, 8], 1e-5)
         synod.call("pack", "grid.h5", output="grid.zip")
         synod.call("verify", "grid.zip", allow_external=True, jobs=1)
         more, notes = notes_of(self.EXACT, sweep={**grid, "aggregator.a": [1.5, 2.5]}, reuse=result, jobs=1)
