@@ -254,7 +254,7 @@ class Sweeps(Case):
         numpy.testing.assert_allclose(decisions_of(module["RULE"], [2, 3])[0], [2 * VALUES[:, 0], 3 * VALUES[:, 0]])
 
 
-def noisy(honest, offset=1., direction="down"):
+def noisy(honest, offset=9., direction="down"):
     return honest.mean() + offset * {"down": -1, "UP": 1}[direction] + numpy.random.normal()
 
 
@@ -285,11 +285,15 @@ class Keys(Case):
         def attacks(first, second):
             return [synod.rule(first, nodes=[0]), synod.rule(second, nodes=[1])]
 
-        swept = synod.run(ATTACKED, {"attacks.1.direction": "UP"}, attacks=attacks(noisy, noisy), jobs=1,
-                          sweep={"attacks.0.offset": [5, 9]})
-        second = partial(noisy, direction="UP")
-        fixed = synod.run(ATTACKED, jobs=1, sweep={"attacks": [attacks(partial(noisy, offset=offset), second)
-                                                               for offset in (5, 9)]})
+        swept = synod.run(ATTACKED, {"attacks.1.direction": "down"}, attacks=attacks(noisy, noisy), jobs=1,
+                          sweep={"attacks.0.direction": ["UP", "down"]})
+        fixed = synod.run(ATTACKED, jobs=1, sweep={"attacks": [attacks(partial(noisy, direction=direction), noisy)
+                                                               for direction in ("UP", "down")]})
+        self.assert_equal_runs(swept, fixed, "mae")
+
+    def test_the_values_do_not_seed_the_generators(self):
+        swept = synod.run(ATTACKED, aggregator=noisy, sweep={"aggregator.offset": [5, 9]}, jobs=1)
+        fixed = synod.run(ATTACKED, sweep={"aggregator": [partial(noisy, offset=offset) for offset in (5, 9)]}, jobs=1)
         self.assert_equal_runs(swept, fixed, "mae")
 
     def test_a_reward_rule_keeps_its_shared_state(self):
