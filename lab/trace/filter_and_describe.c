@@ -9,6 +9,7 @@
 
 #include "protocols/graph_events.h"
 #include "protocols/questions.h"
+#include "scenarios/parts.h"
 
 #include <stdarg.h>
 #include <string.h>
@@ -193,22 +194,7 @@ const char *trace_timer_name(const struct protocol *protocol, unsigned timer)
 
 const char *trace_protocol_name(const struct scenario *scenario)
 {
-	return trace_plugin_name(&scenario->protocol);
-}
-
-const char *trace_plugin_name(const struct plugin_value *value)
-{
-	const char *path = NULL;
-	for (const struct param *param = value->plugin->params; param != NULL && param->name != NULL && path == NULL;
-		 param++) {
-		if (param->kind == PARAM_PATH && value->plugin->from_file != NULL) {
-			path = *(const char *const *)(const void *)((const char *)value->settings + param->offset);
-		}
-	}
-	if (path == NULL) {
-		return value->plugin->name;
-	}
-	return strrchr(path, '/') == NULL ? path : strrchr(path, '/') + 1;
+	return part_shown_name(&scenario->protocol);
 }
 
 const char *trace_view_word(const struct protocol *protocol)

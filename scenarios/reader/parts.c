@@ -181,3 +181,18 @@ bool part_fits_workload(
 	}
 	return known != NULL && *known != NULL;
 }
+
+const char *part_shown_name(const struct plugin_value *value)
+{
+	const char *path = NULL;
+	for (const struct param *param = value->plugin->params; param != NULL && param->name != NULL && path == NULL;
+		 param++) {
+		if (param->kind == PARAM_PATH && value->plugin->from_file != NULL) {
+			path = *(const char *const *)(const void *)((const char *)value->settings + param->offset);
+		}
+	}
+	if (path == NULL) {
+		return value->plugin->name;
+	}
+	return strrchr(path, '/') == NULL ? path : strrchr(path, '/') + 1;
+}

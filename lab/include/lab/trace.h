@@ -154,8 +154,6 @@ bool trace_concerns(const struct trace_run *run, const struct message *message, 
 void trace_node_name(const struct trace_run *run, uint32_t node, char out[TRACE_NODE_NAME]);
 /* The name of a script's file, or else that of the protocol. */
 const char *trace_protocol_name(const struct scenario *scenario);
-/* The same for any plugin. */
-const char *trace_plugin_name(const struct plugin_value *value);
 /* Is the validator one of the latest members? Call it during the run. Always true without `membership`. */
 bool trace_is_member(const struct trace_run *run, uint32_t validator);
 /* "view", "term". */

@@ -51,6 +51,9 @@ bool part_has(const struct registry *registry, const struct plugin_value *value,
 /* Can some settings of its part give the parameter an effect, if the scenario has only this workload? */
 bool workload_lets_act(const struct plugin_value *workload, const struct param *param);
 
+/* The name of a plugin for people. That of a script is the name of its file. */
+const char *part_shown_name(const struct plugin_value *value);
+
 /* A set of things has one bit for each entry of fact_things. */
 typedef uint64_t thing_set;
 
