@@ -2,6 +2,7 @@
 #ifndef READER_CAUTIONS_H
 #define READER_CAUTIONS_H
 
+#include "base/note_list.h"
 #include "params.h"
 
 /* Takes one warning. Its sentence is the subject, which names a key and its part, followed by the predicate. */
@@ -9,6 +10,16 @@ typedef void (*caution_taker)(const void *context, const char *subject, struct p
 
 /* Passes on the warnings about one valid point. */
 void cautions_find(const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
+
+/* What one of the laboratory's tables needs to get rows. `why` continues the words "stays empty". */
+struct table_need {
+	const char *table;
+	bool is_met;
+	struct note_phrase why;
+};
+
+/* False: the table needs nothing, or belongs to the workload. */
+bool table_find_need(const struct scenario *scenario, const char *table, struct table_need *need);
 
 /* fewer_faults.c */
 void fewer_faults_caution(

@@ -34,7 +34,7 @@ struct draft_entry *draft_find(struct draft *draft, const char *path, const char
 /* Sets `record` to all tables. */
 void draft_record_all(struct draft *draft);
 /* It leaves out these tables, since one result file has no room for all. */
-#define RECORD_CLASSES "[classes, confusion, probabilities, weights]"
+#define RECORD_CLASSES "[classes, confusion, probabilities, weights, trust]"
 
 /* Writes `path.key`, or the key alone if the path is "". */
 void path_join(char out[DRAFT_PATH], const char *path, const char *key);
