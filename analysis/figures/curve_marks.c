@@ -212,6 +212,10 @@ void curves_draw_panel(const struct curves *curves, const struct curves_drawing 
 	if (axes[AXIS_PANEL].n > 1) {
 		write_notes(curves, all, plot);
 	}
+	if (drawing->instead != NULL) {
+		drawing->instead(of, all->panel, plot, panel);
+		return;
+	}
 	for (size_t c = 0; c < colours->n; c++) {
 		mark_points(&all[c], plot_style(colours->styles[c]), plot, panel);
 	}

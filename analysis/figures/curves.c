@@ -116,6 +116,9 @@ static void assign_keys(struct curves *curves)
 		layout_assign(layout, AXIS_X, (size_t)curves->x);
 		curves->counts_attackers |= factor_counts_nodes(&job->frame->factors[curves->x]);
 	}
+	if (curves->has_parts) {
+		layout_fill(layout, AXIS_PANEL, SIZE_MAX);
+	}
 	layout_lines(layout, job->by, curves->max_panels);
 }
 
@@ -236,7 +239,8 @@ static size_t count_of_run(const struct sample *samples, size_t n)
 	return low;
 }
 
-void curves_average(struct curves *curves, size_t row, double x, const struct height *height)
+/* Gives the pivot `heights` each run's height at x. */
+static void measure_heights(struct curves *curves, double x, const struct height *height)
 {
 	static const struct column number = {.name = "height", .unit = ""},
 							   share = {.name = "height", .unit = "share", .sort = SORT_SHARE};
@@ -250,12 +254,51 @@ void curves_average(struct curves *curves, size_t row, double x, const struct he
 	}
 	pivot_measure(&curves->heights, height->is_share ? &share : &number, values);
 	curves->omits_settings |= curves->heights.n_omissions > curves->looks->pivot.n_omissions;
+	free(values);
+}
+
+void curves_average(struct curves *curves, size_t row, double x, const struct height *height)
+{
+	measure_heights(curves, x, height);
 	for (size_t c = 0; c < curves->n_curves; c++) {
 		struct curve *curve = &curves->all[row * curves->n_curves + c];
 		const size_t place[AXIS_N] = {[AXIS_COLOUR] = curve->colour, [AXIS_PANEL] = curve->panel};
 		add_estimate(curve, x, estimate_of(layout_cell(&curves->layout, &curves->heights, place), height->scale));
 	}
-	free(values);
+}
+
+void curves_split(struct curves *curves, size_t n, const char *const *names, const size_t *styles)
+{
+	struct axis *colours = &curves->layout.axes[AXIS_COLOUR];
+	assert(curves->has_parts);
+	assert(colours->n == 1);
+	struct curve *whole = curves->all;
+	curves->n_curves *= n;
+	curves->all = memory_zeroed(CURVES_ROWS * curves->n_curves, sizeof(*curves->all));
+	for (size_t c = 0; c < curves->n_curves; c++) {
+		curves->all[c] = whole[c / n];
+		curves->all[c].colour = c % n;
+	}
+	free(whole);
+	free(colours->names[0]);
+	free(colours->names);
+	free(colours->styles);
+	colours->n = n;
+	colours->names = memory_zeroed(n, sizeof(*colours->names));
+	colours->styles = memcpy(memory_zeroed(n, sizeof(*styles)), styles, n * sizeof(*styles));
+	for (size_t i = 0; i < n; i++) {
+		colours->names[i] = memory_copy_text(names[i]);
+	}
+}
+
+void curves_average_part(struct curves *curves, size_t part, double x, const struct height *height)
+{
+	measure_heights(curves, x, height);
+	const struct axis *axes = curves->layout.axes;
+	for (size_t p = 0; p < axes[AXIS_PANEL].n; p++) {
+		const struct pivot_cell *cell = &curves->heights.cells[curves->heights.of_row[axes[AXIS_PANEL].rows[p]]];
+		add_estimate(&curves->all[p * axes[AXIS_COLOUR].n + part], x, estimate_of(cell, height->scale));
+	}
 }
 
 void curve_make_dense(struct curve *curve, size_t every, bool trim)
@@ -509,10 +552,10 @@ static void fill_legend(
 	for (size_t c = 0; c < colours->n; c++) {
 		const struct curve *curve = &curves->all[c];
 		const char *note = curves->layout.axes[AXIS_PANEL].n == 1 ? curve->note : "";
-		if (colours->n == 1 && note[0] == '\0') {
+		if (colours->n == 1 && note[0] == '\0' && !curves->has_parts) {
 			break;
 		}
-		if (note[0] == '\0' && has_no_curve(curves, c)) {
+		if (note[0] == '\0' && drawing->instead == NULL && has_no_curve(curves, c)) {
 			curves_caption_add(curves, " The group \"%s\" has no values.", colours->names[c]);
 			continue;
 		}
@@ -520,7 +563,7 @@ static void fill_legend(
 		bool both = has_number && colours->names[c][0] != '\0';
 		snprintf(texts[c], sizeof(texts[c]), "%s%s%s", colours->names[c], both ? ": " : "", note);
 		struct legend_item item = {LEGEND_LINE, colours->styles[c], texts[c]};
-		if (curve->every > 0) {
+		if (curve->every > 0 || drawing->instead != NULL) {
 			item = (struct legend_item){LEGEND_STROKE, plot_style(colours->styles[c]), texts[c]};
 		}
 		page->legend[page->n_legend++] = item;

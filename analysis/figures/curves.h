@@ -65,6 +65,7 @@ struct curves {
 	/* Runs that look the same in this figure have equal values, and runs that it cannot show have none. If it is NULL, curves_place
  * takes the first KPI, or makes it from the samples. */
 	struct shown_kpi *looks;
+	bool has_parts;        /* set it: each point of the sweep has a panel, and curves_split makes the colours */
 	bool pools;            /* set it: a curve pools the samples of its runs */
 	struct pivot heights;  /* at one x */
 	bool omits_settings;   /* at some x */
@@ -98,6 +99,8 @@ struct curves_drawing {
 	const char *diagonal;             /* the meaning of a dotted diagonal from 0 to 100 %; NULL: no diagonal */
 	/* Draws the background of the p-th panel; NULL: none. */
 	void (*behind)(const void *of, size_t p, struct plot *plot, const struct panel *panel);
+	/* Writes its command `plot` in place of the curves; NULL: none. */
+	void (*instead)(const void *of, size_t p, struct plot *plot, const struct panel *panel);
 };
 
 void curves_finish(struct curves *curves);
@@ -126,6 +129,10 @@ struct height {
 /* Adds a point at x to each curve of a row of panels, with the mean height of its runs. Source: Fawcett, An introduction to ROC
  * analysis, Pattern Recognition Letters 27, 2006, section 8.1 (vertical averaging). O(runs log samples), and the heights. */
 void curves_average(struct curves *curves, size_t row, double x, const struct height *height);
+/* With `has_parts`, after curves_place: gives each panel n curves for parts of its runs, with these names and styles. */
+void curves_split(struct curves *curves, size_t n, const char *const *names, const size_t *styles);
+/* Like curves_average, for the curves of one part. */
+void curves_average_part(struct curves *curves, size_t part, double x, const struct height *height);
 /* Makes a curve dense, with error bars at this distance. With `trim`, it loses its points without a value. */
 void curve_make_dense(struct curve *curve, size_t every, bool trim);
 /* Lets each point of a dense curve hold from its x on, for this width. */
