@@ -120,7 +120,8 @@ static bool names_replica(const struct attempt *attempt, const struct outcome *r
 /* These KPIs depend on the order of events, such as on the validator whose turn is the first or the last. */
 static bool follows_the_course(const char *name)
 {
-	static const char *const names[] = {"detection_s", "detection_items", "block_time_mean_s"};
+	static const char *const names[] = {
+		"detection_s", "detection_items", "block_time_mean_s", "attackers_flagged", "honest_flagged", "flagged_f1"};
 	bool follows = false;
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
 		follows |= strcmp(name, names[i]) == 0;
