@@ -279,6 +279,15 @@ const char *diagnostics_text(const struct diagnostics *diagnostics, size_t i)
 	return i < diagnostics->n ? diagnostics->all[i].text : NULL;
 }
 
+const char *diagnostics_first_error(const struct diagnostics *diagnostics)
+{
+	size_t i = 0;
+	while (i < diagnostics->n && diagnostics->all[i].is_warning) {
+		i++;
+	}
+	return diagnostics_text(diagnostics, i);
+}
+
 void diagnostics_note(struct diagnostics *diagnostics, const char *format, ...)
 {
 	if (!diagnostics->last || diagnostics->last->note) {

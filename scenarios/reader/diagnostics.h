@@ -45,5 +45,7 @@ void diagnostics_warning(struct diagnostics *diagnostics, struct place place, co
 void diagnostics_move(struct diagnostics *from, struct diagnostics *to, const char *reason);
 /* Has the maximum number of errors been reached? */
 bool diagnostics_full(const struct diagnostics *diagnostics);
+/* The text of the error that was added first; NULL: there is none. */
+const char *diagnostics_first_error(const struct diagnostics *diagnostics);
 
 #endif
