@@ -155,6 +155,14 @@ class Derived:
         return self.k * x[0] + self.fall
 
 
+class Automatic:
+    def __init__(self, k=1, end="auto"):
+        self.k, self.end = k, end if end != "auto" else ["min", "max"][k > 2]
+
+    def __call__(self, x):
+        return getattr(x, self.end)()
+
+
 class Product:
     def __init__(self, k=0, b=1):
         self.product = k * b
@@ -214,6 +222,7 @@ EQUAL = {
     "a named tuple": (partial(Tuple, shift=2), [.5, 2]),
     "a given argument": (partial(Derived, fall=7), [2, 3]),
     "a derived argument": (Derived, [2, 3]),
+    "a derived text": (Automatic, [2, 3]),
     "a converted default": (Percent, [2, 3])}
 # The object does not show what the user gave its constructor.
 NOTED = {"`Derived` derives `fall`": partial(Derived, fall=2),
