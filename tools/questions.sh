@@ -340,7 +340,7 @@ claimed() {
 		$2 == "result" { result = $4 }
 		$2 == "text" && result != "supported" {
 			if ($4 !~ /^The claim does not fit/) print "it is false that " says " (" result ": " $4 ")"
-			else if (options !~ /(sweep|zip)=/) print "?: " $4 " (" says ")"
+			else if (options !~ /(sweep|zip)[.=]/) print "?: " $4 " (" says ")"
 		}'
 }
 

@@ -6,6 +6,7 @@
 # Neighbours:
 #   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}'
 #   with all ten predictions: --set workload.quorum=n --set replications=60
+#   with nine validators: --set validators=9 --set 'sweep={protocol: [pbft], aggregator: [median]}'
 #
 # Searches, with the options of `synod explore`:
 #   three attackers: --worst mae --liars 3 --runs 400 --set 'sweep={aggregator: [median]}'

@@ -4,7 +4,7 @@
 # opposite sign and ten times the length. Each aggregator knows the number of attackers (`faulty`), but assumes at most three.
 #
 # Neighbours, also in pairs:
-#   with all ten gradients: --set workload.quorum=n --set 'zip={attacks.0.count: [3, 4], aggregator.faulty: [3, 3]}'
+#   with all ten gradients: --set workload.quorum=n --set 'zip={attacks.0.count: [3, 4, 4], aggregator.faulty: [3, 3, 4]}'
 #   with unequal shards: --set 'workload.shards={kind: dirichlet, alpha: 0.5}' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
 #   against `alie`: --set 'attacks=[{kind: alie, count: 3}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
 #   against `fang`: --set 'attacks=[{kind: fang, count: 3}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
@@ -13,6 +13,7 @@
 #   against `adaptive` with `aim` at `farthest`: --set 'attacks=[{kind: adaptive, count: 3, steps: 1, aim: farthest}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}' --set 'sweep={aggregator: [median, {kind: median, before: nnm}]}'
 #   against short opposite gradients: --set attacks.0.epsilon=0.5 --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
 #   against opposite gradients of equal length: --set attacks.0.epsilon=1 --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
+#   against four `adaptive` attackers: --set workload.quorum=n --set 'attacks=[{kind: adaptive, count: 4, steps: 1, aim: against}]' --set 'zip={attacks.0.count: [4], aggregator.faulty: [4]}' --set 'sweep={aggregator: [median, {kind: median, before: nnm}]}'
 #
 # Searches, with the options of `synod explore`:
 #   three attackers: --worst accuracy --liars 3 --runs 200 --without adaptive --set protocol=pbft --set 'sweep={aggregator: [{kind: median, before: nnm, faulty: 3}]}' --set 'zip={validators: [10]}'
@@ -33,3 +34,16 @@ sweep:
 zip:
   attacks.0.count: [0, 1, 2, 3, 4]
   aggregator.faulty: [0, 1, 2, 3, 3]
+claims:
+  - says: The median after `nnm` withstands three attackers.
+    that: accuracy > 0.85
+    in: every run
+    where: ["aggregator={kind: median, before: nnm}", attacks.0.count=3]
+  - says: One attacker ruins the mean.
+    that: accuracy < 0.2
+    in: every run
+    where: [aggregator=mean, attacks.0.count=1]
+  - says: Four attackers defeat each aggregator that can run with seven gradients.
+    that: accuracy < 0.2
+    in: every run
+    where: [attacks.0.count=4]

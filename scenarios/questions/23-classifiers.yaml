@@ -5,6 +5,8 @@
 #
 # Neighbours:
 #   with 13 validators: --set validators=13
+#   with 5 % of wrong labels: --set predictor.label_noise=0.05
+#   with stronger regularisation: --set predictor.label_noise=0.05 --set predictor.decay=0.01
 title: Accuracy of a majority of classifiers
 seed: 43
 replications: 5
@@ -15,3 +17,9 @@ predictor: logistic
 aggregator: majority
 sweep:
   predictor.shards: [own, shared]
+claims:
+  - says: Classifiers that have all images make a better majority than those that have a part each.
+    that: accuracy higher
+    in: every run
+    where: [predictor.shards=shared]
+    than: [predictor.shards=own]

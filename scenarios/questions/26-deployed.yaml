@@ -9,6 +9,9 @@
 #   with half of the validators: --set validators=6 --set 'stakes=[3, 3, 3, 7, 7, 7]' --set replications=12
 #   with the default quorum: --set workload.quorum=auto --set replications=3
 #   with 400 items: --set stop.items=400 --set 'sweep.attacks=[[{kind: targeted, nodes: [0, 1, 2], offset: 1000, from: 4 s}], [{kind: targeted, nodes: [0], offset: 1000}, {kind: targeted, nodes: [1, 2], offset: 400}]]'
+#   if the attackers hold half of the stake: --set 'stakes=[16, 17, 17, 7, 7, 7, 7, 7, 7, 8]' --set 'sweep={aggregator: [weighted-median, chainlink], attacks: [[{kind: targeted, nodes: [0, 1, 2], offset: 1000}]]}'
+#   with a silent attacker: --set 'sweep={aggregator: [weighted-median, chainlink], attacks: [[{kind: silent, nodes: [1]}]]}'
+#   if the server is silent: --set 'sweep={aggregator: [weighted-median, chainlink], attacks: [[{kind: silent, nodes: [0]}]]}'
 #
 # Searches, with the options of `synod explore`:
 #   three attackers: --worst mae --liars 3 --lies +-1000 --runs 150 --without adaptive --without censor
@@ -29,3 +32,18 @@ sweep:
     - [{kind: targeted, nodes: [0, 1, 2], offset: 1000, from: 4 s}]
     - [{kind: targeted, nodes: [0], offset: 1000}, {kind: targeted, nodes: [1, 2], offset: 400}]
     - [{kind: adaptive, nodes: [0, 1, 2], reach: 30, steps: 2}]
+claims:
+  - says: The stake-weighted median keeps an error below 1.5 under each of these attacks.
+    that: mae < 1.5
+    in: every run
+    where: [aggregator=weighted-median]
+  - says: Attackers that begin honestly cause a larger error with Allora.
+    that: mae higher
+    in: every run
+    where: [aggregator=allora, "attacks=[{kind: targeted, from: 4 s, nodes: [0, 1, 2], offset: 1000}]"]
+    than: [aggregator=weighted-median]
+  - says: One extreme attacker hides the others from CRH, whose error is then larger too.
+    that: mae higher
+    in: every run
+    where: [aggregator=crh, "attacks=[{kind: targeted, nodes: [0], offset: 1000}, {kind: targeted, nodes: [1, 2], offset: 400}]"]
+    than: [aggregator=weighted-median]
