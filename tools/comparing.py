@@ -17,6 +17,7 @@ from typing import Any, Callable
 PAGE = Path("docs/guide/comparing.md")
 DIGESTS = "tests/reference/compare-all.csv"
 N_RUNS = 20
+LOADS = (2000, 16000)  # closed-loop clients; the first are too few for the fastest protocols
 HEAD = """\
 | | latency, ms | messages per request | requests/s | outage after a crash, s | recovery after a partition, s |
 |---|---|---|---|---|---|
@@ -32,6 +33,12 @@ def synod(*arguments: str) -> str:
 def by_protocol(result: str, kpi: str, *options: str) -> dict[str, Group]:
     (part,) = json.loads(synod("stats", result, "--kpi", kpi, "--by", "protocol", "--json", *options))["parts"]
     return {group["value"]: group for group in part["groups"]}
+
+
+def highest_throughput(result: str) -> dict[str, Group]:
+    """Each protocol's run at the load under which it serves the most requests."""
+    loads = [by_protocol(result, "throughput_per_s", "--where", f"workload.clients={n}") for n in LOADS]
+    return {protocol: max((load[protocol] for load in loads), key=lambda group: group["mean"]) for protocol in loads[0]}
 
 
 def seconds(group: Group) -> str:
@@ -51,11 +58,11 @@ def table(folder: str) -> str:
     light, heavy = f"{folder}/light.h5", f"{folder}/heavy.h5"
     run = ["run", "scenarios/compare-all.yaml", "-q", "--set", "record=[]"]
     synod(*run, "--set", "sweep.workload.clients=[1]", "--set", f"replications={N_RUNS}", "-o", light)
-    synod(*run, "--set", "sweep.workload.clients=[2000]", "--set", "sweep.faults=[[]]", "-o", heavy)
+    synod(*run, "--set", f"sweep.workload.clients={list(LOADS)}", "--set", "sweep.faults=[[]]", "-o", heavy)
     columns: list[tuple[dict[str, Group], Callable[[Group], str]]] = [
         (by_protocol(light, "latency_mean_s", "--where", "faults=none"), lambda group: f"{1000 * group['mean']:.0f}"),
         (by_protocol(light, "messages_per_item", "--where", "faults=none"), lambda group: f"{group['mean']:.0f}"),
-        (by_protocol(heavy, "throughput_per_s"), lambda group: f"{round(group['mean'], -2):,.0f}"),
+        (highest_throughput(heavy), lambda group: f"{round(group['mean'], -2):,.0f}"),
         (by_protocol(light, "recovered_s", "--where", "faults=crash"), seconds),
         (by_protocol(light, "recovery_s", "--where", "faults=partition"), seconds),
     ]

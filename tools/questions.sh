@@ -331,10 +331,17 @@ check_worst() {
 	fi
 }
 
-# claimed NAME: prints each claim of this scenario that the results do not support.
+# claimed NAME: prints each claim of this scenario that the results do not support. Claims describe the scenario's own
+# runs, also if its answer reads those of a search.
 claimed() {
 	runs "$1"
-	"$synod" show "$results/$1.h5" --claims-from "scenarios/questions/$1.yaml" --json |
+	own=$results/$1.h5
+	if [ -n "$search" ]; then
+		own=$results/$1.own.h5
+		[ -f "$own" ] || printf '%s\n' "$options" |
+			xargs "$synod" run "$scenario" -q ${seed:+--set "seed=$seed"} -o "$own" >"$results/$1.log" 2>&1
+	fi
+	"$synod" show "$own" --claims-from "scenarios/questions/$1.yaml" --json |
 		sed 's/"\(says\|result\|text\)": /\n&/g' | awk -F '"' -v options="$options" '
 		$2 == "says" { says = $4 }
 		$2 == "result" { result = $4 }

@@ -8,6 +8,8 @@
 #   with ten validators: --set validators=10
 #   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}'
 #   with one silent validator: --set 'attacks=[{kind: silent, nodes: [3]}]'
+#   with three validators in Europe and one in America: --set 'network.latency={kind: regions, matrix: aws, place: [euw1, euc1, use1]}' --set 'sweep={protocol.fast_path: [off, on], workload.concurrency: [off], workload.conflict: [0]}'
+#   at ten updates a second: --set 'workload.arrivals.rate=10 /s'
 #
 # Searches, with the options of `synod explore`:
 #   one attacker: --worst latency_mean_s --liars 1 --runs 200 --set 'sweep={protocol.fast_path: [off, on]}'
@@ -34,11 +36,11 @@ claims:
     margin: 1.5x
     where: [protocol.fast_path=on, workload.concurrency=off, workload.conflict=0]
     than: [protocol.fast_path=off]
-  - says: If all updates conflict, it changes the latency by less than 5 %.
+  - says: If all 100 updates a second conflict, it changes the latency by less than 5 %.
     that: latency_mean_s equal
     margin: 5 %
     where: [protocol.fast_path=on, workload.concurrency=off, workload.conflict=1]
     than: [protocol.fast_path=off]
-  - says: With optimistic concurrency and half of the updates in conflict, the 200 updates need over 200 further attempts.
+  - says: With optimistic concurrency, half of the updates overload one object, and the 200 updates need over 200 further attempts.
     that: aborts > 200
     where: [workload.concurrency=optimistic, workload.conflict=0.5]

@@ -4,9 +4,10 @@
 # requests a second within 10 s.
 #
 # Neighbours:
-#   with four validators: --set validators=4 --set replications=1
-#   with 16 validators: --set validators=16 --set replications=1
+#   with four validators: --set validators=4
+#   with 16 validators: --set validators=16
 #   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}' --set replications=3
+#   on servers with 16 cores: --set node.like=server
 title: Bursts, ramps and 1000 updates a second
 seed: 33
 replications: 3
@@ -24,3 +25,18 @@ sweep:
     - {kind: ramp, start: 100 /s, end: 2000 /s, over: 10 s}
 record: [series]
 series: {window: 200 ms}
+claims:
+  - says: Under PBFT, a rate that rises slowly to 2000 requests a second changes the p99 latency by less than a fifth.
+    that: latency_p99_s equal
+    margin: 20 %
+    where: [protocol=pbft, workload.arrivals=ramp]
+    than: [workload.arrivals=poisson]
+  - says: With one core, a burst more than triples it.
+    that: latency_p99_s higher
+    margin: 3x
+    where: [protocol=pbft, workload.arrivals=burst]
+    than: [workload.arrivals=poisson]
+  - says: Larger batches help Tendermint in a burst.
+    that: latency_p99_s lower
+    where: ["protocol={kind: tendermint, batch: 4096}", workload.arrivals=burst]
+    than: [protocol=tendermint]

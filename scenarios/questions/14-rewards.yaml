@@ -7,6 +7,7 @@
 # Neighbours:
 #   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}' --set replications=8
 #   with sealed reports: --set workload.reports=sealed --set replications=8
+#   if the copiers are 40 ms late: --set 'faults=[{kind: slow-link, from_nodes: [7, 8, 9], delay: 40 ms}]' --set replications=8 --set 'sweep={attacks: [[{kind: honest, nodes: [7, 8, 9]}], [{kind: free-rider, nodes: [7, 8, 9]}]], workload.quorum: [auto, n]}'
 #
 # Searches, with the options of `synod explore`:
 #   three validators: --worst profit_of_attackers --liars 3 --runs 1600
@@ -42,3 +43,20 @@ claims:
     that: attack_size = 0.5
     margin: 1 %
     where: ["attacks=[{kind: targeted, count: 3, threshold: 0}]"]
+  - says: Under all three rules, a small shift pays more than honest work.
+    that: profit_of_attackers higher
+    where: ["attacks=[{kind: alie, count: 3, z: 1}]"]
+    than: ["attacks=[{kind: honest, count: 3}]"]
+  - says: So does copying.
+    that: profit_of_attackers higher
+    where: ["attacks=[{kind: free-rider, count: 3}]"]
+    than: ["attacks=[{kind: honest, count: 3}]"]
+  - says: A large shift pays less than honest work.
+    that: profit_of_attackers lower
+    where: ["attacks=[{kind: targeted, count: 3, threshold: 0}]"]
+    than: ["attacks=[{kind: honest, count: 3}]"]
+  - says: Exclusion punishes a large shift most, by over 3.5 milliether more than the other rules.
+    that: profit_of_attackers lower
+    margin: 0.0035 ether
+    where: ["attacks=[{kind: targeted, count: 3, threshold: 0}]", "rewards={kind: proportional, outliers: mad, exclude: on}"]
+    than: [rewards=proportional, rewards=hybrid]

@@ -5,8 +5,10 @@
 #
 # Neighbours:
 #   with the scorer `mad`: --set scorer=mad
-#   with one attacker: --set 'sweep={workload.disputes: [off, on], attacks.0.count: [0, 1]}' --set replications=5
-#   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}' --set replications=5
+#   with one attacker: --set 'sweep={workload.disputes: [off, on], attacks.0.count: [0, 1]}'
+#   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}'
+#   with a tolerance of 5 %: --set workload.tolerance=0.05 --set replications=10 --set 'sweep={workload.disputes: [off, on], attacks.0.count: [0]}'
+#   with the mean: --set aggregator=mean --set replications=5 --set 'sweep={workload.disputes: [off, on], attacks.0.count: [3]}'
 #
 # Searches, with the options of `synod explore`:
 #   three attackers: --worst disputes_opened --liars 3 --runs 400 --set scorer=mad --set stop.items=25 --set 'sweep={workload.disputes: [on]}'
@@ -31,3 +33,20 @@ claims:
     that: attack_size = 0.5
     margin: 1 %
     where: [attacks.0.count=3]
+  - says: If all validators are honest, disputes change the gas by less than a fifth.
+    that: gas equal
+    margin: 20 %
+    where: [workload.disputes=on, attacks.0.count=0]
+    than: [workload.disputes=off]
+  - says: Attackers dispute most of the 100 parcels.
+    that: disputes_opened > 50
+    where: [workload.disputes=on, attacks.0.count!=0]
+  - says: Their disputes add more than half to the gas.
+    that: gas higher
+    margin: 1.5x
+    where: [workload.disputes=on, attacks.0.count!=0]
+    than: [workload.disputes=off]
+  - says: With three attackers, disputes reduce what customers pay too much.
+    that: overcharged lower
+    where: [workload.disputes=on, attacks.0.count=3]
+    than: [workload.disputes=off]

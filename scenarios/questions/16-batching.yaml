@@ -18,3 +18,22 @@ scorer: none
 rewards: proportional
 sweep:
   submit.batch: [1, 2, 5, 10, 20]
+claims:
+  - says: Batches of 20 save over a third of the gas for rewards.
+    that: reward_gas lower
+    margin: 1.5x
+    in: every run
+    where: [submit.batch=20]
+    than: [submit.batch=1]
+  - says: They save less than half of it.
+    that: reward_gas equal
+    margin: 2x
+    in: every run
+    where: [submit.batch=20]
+    than: [submit.batch=1]
+  - says: They save less than a fifth of all gas.
+    that: gas equal
+    margin: 20 %
+    in: every run
+    where: [submit.batch=20]
+    than: [submit.batch=1]

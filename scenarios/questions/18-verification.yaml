@@ -7,7 +7,7 @@
 # Neighbours:
 #   if wrong results look good: --set workload.plausible=75 --set replications=10
 #   with two possible answers: --set workload.answers=2 --set replications=20
-#   with 2000 jobs: --set stop.items=2000 --set replications=8
+#   with 2000 jobs: --set stop.items=2000 --set replications=16 --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}'
 #   with 20 jobs a second: --set 'workload.arrivals.rate=20 /s' --set replications=10
 #   with ten times the stake: --set 'workload.stake=0.2 ether' --set replications=120 --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}'
 #   if two of the four validators skip their checks: --set 'attacks=[{kind: skip-check, count: 2}]' --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}'
@@ -26,3 +26,21 @@ costs: {job: 0.005 ether}
 zip:
   workload.verify: [rating, copies, spot-check, spot-check, spot-check, spot-check]
   workload.checks: [1, 1, 0.1, 0.3, 0.5, 1]
+claims:
+  - says: An honest worker earns 5 milliether a job.
+    that: job_profit_honest = 0.005 ether
+    margin: 5 %
+    where: [workload.verify=spot-check]
+  - says: A lazy worker earns more if a tenth of the results is checked.
+    that: job_profit_lazy > 0.005 ether
+    where: [workload.checks=0.1]
+  - says: It earns less if half of them are checked.
+    that: job_profit_lazy < 0.005 ether
+    where: [workload.checks=0.5]
+  - says: It earns more under ratings.
+    that: job_profit_lazy > 0.005 ether
+    where: [workload.verify=rating]
+  - says: A right result costs less if half of the results are checked than if two workers do each job.
+    that: right_result_cost lower
+    where: [workload.checks=0.5]
+    than: [workload.verify=copies]

@@ -7,6 +7,7 @@
 #   with the geometric median: --set aggregator=geometric-median
 #   with the median after `nnm`: --set 'aggregator={kind: median, before: nnm}'
 #   with the geometric median and free training: --set aggregator=geometric-median --set costs.gradient=0
+#   with copied gradients: --set aggregator=geometric-median --set 'sweep={rewards: [{kind: proportional, outliers: mad, exclude: on}], attacks: [[{kind: honest, nodes: [6]}], [{kind: free-rider, nodes: [6]}]]}'
 #
 # Searches, with the options of `synod explore`:
 #   one validator: --worst profit_of_attackers --liars 1 --runs 200
@@ -30,3 +31,9 @@ sweep:
   attacks:
     - [{kind: honest, nodes: [6]}]
     - [{kind: alie, nodes: [6], direction: up}]
+claims:
+  - says: Under all four rules, a selfish contributor earns over 2 milliether more than an honest one.
+    that: profit_of_attackers higher
+    margin: 0.002 ether
+    where: [attacks!=honest]
+    than: [attacks=honest]

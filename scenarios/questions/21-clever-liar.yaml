@@ -13,6 +13,7 @@
 #   with a limit of 1.2 s: --set 'kpi.within=1.2 s'
 #   with a limit of 2.5 s: --set 'kpi.within=2.5 s'
 #   with seven validators: --set validators=7
+#   chained HotStuff: --set 'zip={protocol: [{kind: pbft, view_timeout: 1 s}, {kind: chained-hotstuff, view_timeout: 1 s}], attacks: [[{kind: slow-primary, nodes: [0], delay: 1.4 s}], [{kind: silent, nodes: [3]}]]}'
 title: The service that one attacker can prevent
 stop: {time: 10 s}
 validators: 4
@@ -35,3 +36,12 @@ zip:
     - [{kind: slow-primary, nodes: [0], delay: 1.1 s}]
     - [{kind: silent, nodes: [3]}]
     - [{kind: bend-certificate, nodes: [0], how: split, groups: [[2], [0, 1, 3]]}]
+claims:
+  - says: Under its attack, PBFT answers almost no request in time.
+    that: within < 0.05
+    in: every run
+    where: [protocol=pbft]
+  - says: Each of the other five protocols answers more.
+    that: within > 0.05
+    in: every run
+    where: [protocol!=pbft]

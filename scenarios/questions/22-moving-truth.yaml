@@ -17,3 +17,20 @@ aggregator: median
 sweep:
   protocol: [none, raft, pbft, tendermint, hotstuff]
   faults: [[], [{kind: crash, nodes: [0], from: 8 s, until: 12 s}]]
+claims:
+  - says: Agreement adds error.
+    that: live_error higher
+    where: [protocol=raft, protocol=pbft, faults=none]
+    than: [protocol=none]
+  - says: Raft and PBFT add less than Tendermint.
+    that: live_error lower
+    where: [protocol=raft, protocol=pbft, faults=none]
+    than: [protocol=tendermint]
+  - says: HotStuff adds more than Tendermint.
+    that: live_error higher
+    where: [protocol=hotstuff, faults=none]
+    than: [protocol=tendermint]
+  - says: PBFT with a crash has less error than HotStuff without one.
+    that: live_error lower
+    where: [protocol=pbft, faults=crash]
+    than: [protocol=hotstuff, faults=none]

@@ -29,3 +29,13 @@ attacks: [{kind: free-rider, count: 1, copies: decision}]
 sweep:
   workload.seal: [0 s, 1 s, 4 s]
   workload.data.sd: [0.5, 1, 2, 4, 8]
+claims:
+  - says: Honest work earns 12.29 milliether. Without a waiting time, copying earns more while the truth moves by at most 2 in a second.
+    that: profit_of_attackers > 0.01229 ether
+    where: [workload.seal=0 s, workload.data.sd<=2]
+  - says: It earns less if the truth moves by 8.
+    that: profit_of_attackers < 0.01229 ether
+    where: [workload.data.sd=8]
+  - says: With a seal of 4 s, it already earns less if the truth moves by 2.
+    that: profit_of_attackers < 0.01229 ether
+    where: [workload.seal=4 s, workload.data.sd=2]
