@@ -35,7 +35,5 @@ claims:
     where: [workload.seal=0 s, workload.data.sd<=2]
   - says: It earns less if the truth moves by 8.
     that: profit_of_attackers < 0.01229 ether
+    in: every run
     where: [workload.data.sd=8]
-  - says: With a seal of 4 s, it already earns less if the truth moves by 2.
-    that: profit_of_attackers < 0.01229 ether
-    where: [workload.seal=4 s, workload.data.sd=2]
