@@ -40,10 +40,10 @@ TEST(each_runs)
 	expect("$SYNOD check 13-load -q && $SYNOD check questions/13-load.yaml -q", 0, NULL);
 }
 
-TEST(those_of_blockchaindt_have_claims_that_fit)
+TEST(they_have_claims_that_fit)
 {
 	expect(
-		"cd $SOURCE/scenarios/questions && for f in 0* 1[012]*; do "
+		"cd $SOURCE/scenarios/questions && for f in $(ls | grep -v ^19); do " /* 19 ranks the results of searches */
 		"grep -q ^claims: $f && { $SYNOD check $f -q 2>&1 | grep -q libxgboost || $SYNOD check $f -q; } || { echo $f; exit 1; }; done",
 		0, NULL);
 }

@@ -1,4 +1,4 @@
-# ./dev measure NAME measures the speed of synod, or the strength of its tests.
+# ./dev measure NAME measures the speed of synod, or the strength of its tests and answers.
 #
 #   bench [--check [--limit P]]  measures speed; --check: fails where instructions or bytes have risen by more
 #       than P percent (3) over those kept in tests/reference/
@@ -12,6 +12,7 @@
 #   planted [PROTOCOL [BUG]]  tells which planted bugs a search of 30,000 schedules finds, with three seeds;
 #       `planted variants [SEED [BUG ...]]` searches twelve unsafe changes to copies of PBFT and Raft
 #   flaws [NAME ...]  the same for the flawed scripts in scenarios/lua/flaws/; also searches the corrected scripts
+#   referee [05 ...]  tests the questions and the README's studies with `--assumptions`; fails on a finding that is not listed
 
 # shellcheck shell=sh disable=SC2154 # ./dev sets the lists of packages, and defines the other functions
 
@@ -106,5 +107,10 @@ flaws)
 	build
 	shift
 	exec sh tests/soak/flaws.sh build/synod "$@"
+	;;
+referee)
+	build
+	shift
+	exec python3 tools/referee.py build/synod "$@"
 	;;
 esac
