@@ -38,7 +38,7 @@ def by_protocol(result: str, kpi: str, *options: str) -> dict[str, Group]:
 def highest_throughput(result: str) -> dict[str, Group]:
     """Each protocol's run at the load under which it serves the most requests."""
     loads = [by_protocol(result, "throughput_per_s", "--where", f"workload.clients={n}") for n in LOADS]
-    return {protocol: max((load[protocol] for load in loads), key=lambda group: group["mean"]) for protocol in loads[0]}
+    return {name: max((load[name] for load in loads), key=lambda group: float(group["mean"])) for name in loads[0]}
 
 
 def seconds(group: Group) -> str:

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Runs `synod effect --assumptions` on the questions and the README's studies, and compares its findings with the list in
-tools/answers/findings.txt. The status is 1 if they differ, or if a page lacks the words that admit a finding.
+"""Runs `synod effect --assumptions` on the questions and the README's studies, and compares its findings with those
+in tools/answers/findings.txt. The status is 1 if they differ, or if a page lacks the words that admit a finding.
 
     python3 tools/referee.py SYNOD [NAME ...]    from the top folder; all studies, or those whose names begin like this
 """
