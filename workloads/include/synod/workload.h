@@ -12,6 +12,7 @@
 #include "workloads/app.h"
 #include "workloads/holdings.h"
 #include "workloads/replicated_time.h"
+#include "workloads/row_errors.h"
 
 /* SYNOD_MODULE. The folders of built-in plugins do not have this header in their include paths. */
 #if __has_include("synod/module.h")

@@ -2,11 +2,14 @@
 #ifndef WORKLOADS_ROW_ERRORS_H
 #define WORKLOADS_ROW_ERRORS_H
 
-#include "base/memory.h"
 #include "sim/real.h"
-#include "workloads/outside.h"
 
 #include <math.h>
+#include <stdint.h>
+
+#pragma GCC visibility push(default)
+
+struct outside;
 
 struct row_errors {
 	double distances, squares, n;
@@ -20,19 +23,7 @@ static inline void row_errors_count(struct row_errors *errors, double error)
 }
 
 /* Counts the error of one number of an accepted item, for the run and for its table `series`. */
-static inline void row_errors_add(struct outside *outside, struct row_errors *errors, uint64_t item, double error)
-{
-	row_errors_count(errors, error);
-	if (outside->findings == NULL || !outside->findings->row_errors.are_kept) {
-		return;
-	}
-	struct item_errors *kept = &outside->findings->row_errors;
-	kept->of_item = memory_grow(kept->of_item, sizeof(*kept->of_item), item + 1, &kept->capacity);
-	while (kept->n <= item) {
-		kept->of_item[kept->n++] = (struct row_errors){0};
-	}
-	row_errors_count(&kept->of_item[item], error);
-}
+void row_errors_add(struct outside *outside, struct row_errors *errors, uint64_t item, double error);
 
 /* Both are NaN without any number. */
 static inline double row_errors_mae(const struct row_errors *errors)
@@ -44,5 +35,7 @@ static inline double row_errors_rmse(const struct row_errors *errors)
 {
 	return errors->n > 0 ? sqrt(errors->squares / errors->n) : real_nan();
 }
+
+#pragma GCC visibility pop
 
 #endif
