@@ -111,8 +111,10 @@ void note_sweep(struct reader *reader, const struct tree *value, const struct ke
 		text_add(&list, "]");
 	}
 	bool in_file = value->place.source && value->place.source->has_lines;
-	diagnostics_note(reader->diagnostics, "to sweep several values, write %s%s: %s%s",
-		in_file ? "sweep: {" : "--set 'sweep={", name.text, excerpt(list.bytes).text, in_file ? "}" : "}'");
+	diagnostics_note(reader->diagnostics,
+		in_file ? "to sweep several values, write sweep: {%s: %s}"
+				: "to sweep several values, write --set 'sweep.%s=%s'",
+		name.text, excerpt(list.bytes).text);
 	text_free(&list);
 }
 
