@@ -225,8 +225,9 @@ static void restate_dimension(struct rewriter *rewriter, size_t first, size_t en
 	}
 }
 
-/* States the section again if it sweeps an attack. It has the keys `first` to `end`. */
-static void restate_section(struct rewriter *rewriter, const char *name, size_t first, size_t end)
+/* States the section again if it sweeps an attack. It has the keys `first` to `end`, and the ranges of the keys from
+ * `first_drawn` on. */
+static void restate_section(struct rewriter *rewriter, const char *name, size_t first, size_t end, size_t first_drawn)
 {
 	const struct scenario_file *file = rewriter->file;
 	bool has_attack = false;
@@ -242,6 +243,13 @@ static void restate_section(struct rewriter *rewriter, const char *name, size_t 
 		for (size_t point = 0; point < file->n_points && !has_attack; point++) {
 			size_t *image = &rewriter->variation->images[point];
 			*image = *image * file->sweep.keys[k].n + sweep_index(&file->sweep, file->origins[point], k);
+		}
+	}
+	for (size_t k = first_drawn; k < file->sweep.n_keys && has_attack; k++) {
+		const struct tree *range = tree_get(tree_get(file->root, name), file->sweep.keys[k].path);
+		if (range != NULL) {
+			add_entry(&section, "{", PHRASE("%s: ", file->sweep.keys[k].path));
+			text_add(&section, flow(rewriter, range));
 		}
 	}
 	if (has_attack) {
@@ -271,9 +279,9 @@ static const char *restate(struct rewriter *rewriter)
 		variation_set(rewriter->variation, "attacks", flow(rewriter, new_list(rewriter, rewriter->attacks, 0)));
 	}
 	memset(rewriter->variation->images, 0, file->n_points * sizeof(size_t));
-	restate_section(rewriter, "sweep", 0, n_crossed);
-	restate_section(rewriter, "zip", n_crossed, n_listed);
-	restate_section(rewriter, "sample", n_listed, sweep->n_keys);
+	restate_section(rewriter, "sweep", 0, n_crossed, n_listed);
+	restate_section(rewriter, "zip", n_crossed, n_listed, sweep->n_keys);
+	restate_section(rewriter, "sample", n_listed, sweep->n_keys, sweep->n_keys);
 	return NULL;
 }
 
@@ -293,6 +301,11 @@ const char *vary_attacks(const struct scenario_file *file, struct variation *var
 	}
 	if (!has_attackers || !is_any) {
 		return has_attackers ? "the scenario states it" : "there is no attack on reports";
+	}
+	for (size_t k = 0; k < file->sweep.n_keys && variation->kind == VARIES_PLACEBO; k++) {
+		if (strcmp(attack_key_of(file->sweep.keys[k].path).param, "within") == 0) {
+			return "the sweep varies `within`, which sets its size";
+		}
 	}
 	if (variation->kind == VARIES_PLACEBO && is_even && n_attacks <= VARIATION_SETS_MAX) {
 		for (size_t i = 0; i < n_attacks; i++) {
