@@ -4,6 +4,7 @@
 
 #include "base/memory.h"
 #include "runs/frame.h"
+#include "runs/study_keys.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -15,14 +16,25 @@ struct sums {
 	double n, values, squares;
 };
 
+/* A frame of several files has the KPI among its settings. The caller frees the result. */
+static double *read_values(const struct frame *frame, const char *kpi)
+{
+	double *values = memory_zeroed(frame->n_rows, sizeof(*values));
+	const bool is_column = frame_values(frame, kpi, values);
+	for (size_t row = 0; row < frame->n_rows && !is_column; row++) {
+		const char *text = frame_setting(frame, row, kpi);
+		values[row] = text[0] != '\0' ? strtod(text, NULL) : (double)NAN;
+	}
+	return values;
+}
+
 /* Sums another KPI over the runs of each cell. The caller frees the result. */
 static struct sums *read_sums(const struct pivot *pivot, const char *kpi)
 {
 	const struct frame *frame = pivot->request.frame;
 	struct sums *of_cells = memory_zeroed(pivot->n, sizeof(*of_cells));
-	double *values = memory_zeroed(frame->n_rows, sizeof(*values));
-	const bool is_known = frame_values(frame, kpi, values);
-	for (size_t row = 0; row < frame->n_rows && is_known; row++) {
+	double *values = read_values(frame, kpi);
+	for (size_t row = 0; row < frame->n_rows; row++) {
 		if (pivot->of_row[row] != SIZE_MAX && !isnan(values[row])) {
 			struct sums *sums = &of_cells[pivot->of_row[row]];
 			sums->n++;
@@ -49,14 +61,16 @@ void mark_false_alarms(struct pivot *pivot)
 	if (pivot->n == 0 || pivot->column == NULL || !words_have("detection_s detection_items", pivot_kpi(pivot))) {
 		return;
 	}
-	const bool is_old = schema_find(pivot->request.frame->schema, "honest_reject_rate") < 0;
 	struct sums *accepted = read_sums(pivot, "false_accept_rate");
-	struct sums *alarms = read_sums(pivot, is_old ? "false_reject_rate" : "honest_reject_rate");
+	struct sums *alarms = read_sums(pivot, "honest_reject_rate");
+	struct sums *old_alarms = read_sums(pivot, "false_reject_rate"); /* for files that lack the other KPI */
 	for (size_t i = 0; i < pivot->n; i++) {
 		struct pivot_cell *cell = &pivot->cells[i];
+		alarms[i] = alarms[i].n > 0 ? alarms[i] : old_alarms[i];
 		cell->by_false_alarms = cell->counts.n_valued > 0 && accepted[i].n > 0 && alarms[i].values > 0 &&
 			surely_rejected(&accepted[i]) < BEYOND_CHANCE * alarms[i].values / alarms[i].n;
 	}
 	free(accepted);
 	free(alarms);
+	free(old_alarms);
 }

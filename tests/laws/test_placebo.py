@@ -6,6 +6,7 @@ output shows a delay of detection, nine in ten placebos must get the caveat on f
 if over half of its false values are rejected, and under a fifth of the honest ones. SYNOD names the program."""
 import json
 import random
+import shutil
 import sys
 import tempfile
 from collections import Counter
@@ -32,6 +33,8 @@ def outputs_of(synod, kpi):
     for form in [], ["--latex"]:
         yield " ".join(["show", *form]), synod("show", *chosen, *(form or ["--summary"]))
         yield " ".join(["stats", *form]), synod("stats", *chosen, *form)
+    shutil.copy(synod.folder / "r.h5", synod.folder / "copy.h5")
+    yield "stats of two files", synod("stats", "copy.h5", *chosen)
     if kpi == "detection_s":
         yield "stats --survival", synod("stats", *chosen, "--survival")
     for kind in "cost", "box":
