@@ -179,6 +179,14 @@ class Percent:
         return self.k * x[0] + self.share
 
 
+class Blend:
+    def __init__(self, k=1, other=3):
+        self.k, self.other = k / (k + other), other / (k + other)
+
+    def __call__(self, x):
+        return self.k * x[0] + self.other * x[1]
+
+
 class Random:
     def __init__(self, k=1):
         self.k, self.offset = k, numpy.random.normal()
@@ -223,9 +231,11 @@ EQUAL = {
     "a given argument": (partial(Derived, fall=7), [2, 3]),
     "a derived argument": (Derived, [2, 3]),
     "a derived text": (Automatic, [2, 3]),
+    "normalised weights": (Blend, [1, 2]),
     "a converted default": (Percent, [2, 3])}
 # The object does not show what the user gave its constructor.
 NOTED = {"`Derived` derives `fall`": partial(Derived, fall=2),
+         "`Blend` derives `other` from its other parameters, as if you had given it as 0.5": partial(Blend, other=1),
          "`Product` does not keep its argument `b`": partial(Product, b=5)}
 REFUSED = [(used, "trained or changed it later"), (partial(Percent, share=20), "converts an argument"),
            (Random, "draws random numbers"), (partial(Seeded, 4), "lacks the attribute `k`")]
