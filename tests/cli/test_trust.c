@@ -24,6 +24,15 @@ TEST(each_point_with_scores_has_a_panel_with_its_threshold)
 	expect(PLOT "--by node --where scorer.threshold=0.7", 0, NULL);
 }
 
+TEST(the_axis_says_that_it_counts_the_rounds_of_all_sessions)
+{
+	write_study();
+	expect(RUN "--set 'workload={kind: fltrain, sessions: 2}' && " PLOT
+			   "--by role && grep -c 'rounds of all sessions' f.svg",
+		0, "1");
+	expect("$SYNOD plot s.h5 --by role", 2, "--by role needs --kind reputation");
+}
+
 TEST(roles_take_names_and_colours)
 {
 	write_study();
