@@ -43,7 +43,7 @@ TEST(each_runs)
 TEST(they_have_claims_that_fit)
 {
 	expect(
-		"cd $SOURCE/scenarios/questions && for f in $(ls | grep -v ^19); do " /* 19 ranks the results of searches */
+		"cd $SOURCE/scenarios/questions && for f in $(ls | grep -v ^19-worst); do " /* this one starts a search */
 		"grep -q ^claims: $f && { $SYNOD check $f -q 2>&1 | grep -q libxgboost || $SYNOD check $f -q; } || { echo $f; exit 1; }; done",
 		0, NULL);
 }
