@@ -122,8 +122,9 @@ static enum figure_outcome draw_panels(
 	struct panel panel = {.y_label = scatter->quantity.axis};
 	size_t n_points = set_y(scatter, job->request->logarithmic, &panel);
 	char title[LABEL_MAX + 32], caption[CAPTION_MAX];
-	snprintf(title, sizeof(title), "%s at the %s settings", scatter->quantity.name,
-		job->frame->searched != NULL ? "swept" : "sampled");
+	snprintf(title, sizeof(title),
+		job->frame->searched != NULL ? "%s at the swept settings" : "%s at the sampled settings",
+		scatter->quantity.name);
 	snprintf(caption, sizeof(caption), "Each marker is one of %zu points, with its mean over the replications.%s%s",
 		n_points, scatter->ranked ? " The keys are in the order of their estimated influence." : "",
 		(scatter->grouping.key_bits & (scatter->grouping.key_bits - 1)) != 0 ? " Other keys vary from point to point."

@@ -60,8 +60,8 @@ TEST(scenarios_get_hints)
 {
 	expect("(cat b.yaml; echo 'malicious: 1') >m.yaml; $SYNOD check m.yaml", 1, "and `faulty` is the number");
 	expect("$SYNOD check b.yaml --set 'attacks=[{kind: equivocate, count: 1}]'", 0, NULL);
-	expect("$SYNOD check b.yaml --set protocol=raft,qbft", 1, "--set 'sweep={protocol: [raft,qbft]}'");
-	expect("$SYNOD check b.yaml --set validators=4,7,10", 1, "--set 'sweep={validators: [4,7,10]}'");
+	expect("$SYNOD check b.yaml --set protocol=raft,qbft", 1, "--set 'sweep.protocol=[raft,qbft]'");
+	expect("$SYNOD check b.yaml --set validators=4,7,10", 1, "--set 'sweep.validators=[4,7,10]'");
 	expect("$SYNOD check b.yaml --set stop.items=1,5 2>&1 | grep -c sweep", 1, "0");
 }
 
