@@ -16,24 +16,12 @@ struct sums {
 	double n, values, squares;
 };
 
-/* A frame of several files has the KPI among its settings. The caller frees the result. */
-static double *read_values(const struct frame *frame, const char *kpi)
-{
-	double *values = memory_zeroed(frame->n_rows, sizeof(*values));
-	const bool is_column = frame_values(frame, kpi, values);
-	for (size_t row = 0; row < frame->n_rows && !is_column; row++) {
-		const char *text = frame_setting(frame, row, kpi);
-		values[row] = text[0] != '\0' ? strtod(text, NULL) : (double)NAN;
-	}
-	return values;
-}
-
 /* Sums another KPI over the runs of each cell. The caller frees the result. */
 static struct sums *read_sums(const struct pivot *pivot, const char *kpi)
 {
 	const struct frame *frame = pivot->request.frame;
 	struct sums *of_cells = memory_zeroed(pivot->n, sizeof(*of_cells));
-	double *values = read_values(frame, kpi);
+	double *values = frame_values_for_caveat(frame, kpi);
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		if (pivot->of_row[row] != SIZE_MAX && !isnan(values[row])) {
 			struct sums *sums = &of_cells[pivot->of_row[row]];

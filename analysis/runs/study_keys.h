@@ -19,6 +19,9 @@ struct search_keys {
 size_t frame_point_number(const struct frame *frame, size_t row);
 /* The resolved value of a dotted key in a row, such as "10 ms"; "": it has none. A plugin's name is under `kind`. */
 const char *frame_setting(const struct frame *frame, size_t row, const char *key);
+/* The values of a KPI that a caveat needs, by row, or NaN. A frame of several files has them among its settings. The caller
+ * frees them. */
+double *frame_values_for_caveat(const struct frame *frame, const char *kpi);
 /* The value of a key that belongs to no point, such as `title` or `panels.0.x`; "": it has none. */
 const char *study_setting(const struct frame *frame, const char *key);
 /* Do all rows have the setting KEY=VALUE? */
