@@ -98,6 +98,13 @@ struct panel {
 	double x_tic_s; /* plot_panel sets it to the seconds of the unit of a long time axis's numbers; otherwise 0 */
 };
 
+/* The label of an axis in the last panel that has one. It is a copy, since a panel's label may end before the plot does. */
+struct kept_label {
+	char text[1024];
+	bool exists;
+	bool varies; /* panels have different labels */
+};
+
 struct plot {
 	const struct figures_request *request;
 	struct page page;               /* as requested, or with panels below each other */
@@ -121,11 +128,7 @@ struct plot {
 	double tic_room, tic_font_pt;
 	size_t n_title_lines;    /* above each panel */
 	double tic_pt, label_pt; /* room for a line of a name along x, and of the axis's label */
-	const char *y_label;     /* of the last panel */
-	bool several_y;          /* panels have different ones */
-	const char *x_label;     /* the same along x */
-	char kept_x_label[1024]; /* its text, since a panel's label may end before the plot does */
-	bool several_x;
+	struct kept_label x_label, y_label;
 	bool wrong_x_range, wrong_y_range;  /* the user's ranges do not fit these axes */
 	struct figure_range x_data, y_data; /* of all panels */
 	char x_unit[24], y_unit[24];        /* of the last panel; "": none */

@@ -190,9 +190,10 @@ void user_axes_note(const struct plot *plot)
 	const struct figure_range *const data[] = {&plot->x_data, &plot->y_data};
 	const char *const units[] = {plot->x_unit, plot->y_unit};
 	const bool states_unit = stated_unit(request->y_label, plot->y_unit).fit == UNIT_FITS;
-	note_label(request->x_label, plot->x_label, plot->x_unit, (request->chosen_axes & FIGURE_X) != 0, request->log);
-	note_label(request->y_label, plot->y_label, plot->y_unit, (request->chosen_axes & FIGURE_Y) != 0 && !states_unit,
-		request->log);
+	note_label(
+		request->x_label, plot->x_label.text, plot->x_unit, (request->chosen_axes & FIGURE_X) != 0, request->log);
+	note_label(request->y_label, plot->y_label.text, plot->y_unit,
+		(request->chosen_axes & FIGURE_Y) != 0 && !states_unit, request->log);
 	for (size_t i = 0; i < 2 && request->log != NULL; i++) {
 		if (asked[i]->unit[0] == '\0' && units[i][0] != '\0' && data[i]->high > 0 &&
 			asked[i]->high > FAR * data[i]->high) {
@@ -207,8 +208,8 @@ void user_axes_note(const struct plot *plot)
 void user_axes_check(const struct plot *plot, char why[WHY_BYTES])
 {
 	const struct figures_request *request = plot->request;
-	bool no_x = request->x_label != NULL && plot->x_label == NULL,
-		 no_y = request->y_label != NULL && plot->y_label == NULL;
+	bool no_x = request->x_label != NULL && !plot->x_label.exists,
+		 no_y = request->y_label != NULL && !plot->y_label.exists;
 	const bool has_one_scale = request->drawn_kind != NULL && strcmp(request->drawn_kind, "reputation") == 0;
 	const char *same = request->y_label != NULL ? "--ylabel"
 		: has_one_scale                         ? NULL
@@ -218,7 +219,7 @@ void user_axes_check(const struct plot *plot, char why[WHY_BYTES])
 	char shown_unit[24]; /* `x_unit` is that of the data, which a long time axis converts */
 	why[0] = '\0';
 	const bool x_outside = is_outside(&request->x_range, plot->x_unit, &plot->x_data);
-	if (!(same != NULL && plot->several_y) && refuse_unit(plot, why)) {
+	if (!(same != NULL && plot->y_label.varies) && refuse_unit(plot, why)) {
 		return;
 	}
 	if (no_x || no_y) {
@@ -238,12 +239,12 @@ void user_axes_check(const struct plot *plot, char why[WHY_BYTES])
 		const struct figure_mark *mark = &request->mark;
 		snprintf(why, WHY_BYTES, "--mark: the %c axis has no numbers, or does not reach %g%s%s; --%crange extends it",
 			mark->axis, mark->at, mark->unit[0] != '\0' ? " " : "", mark->unit, mark->axis);
-	} else if (same != NULL && plot->several_y) {
+	} else if (same != NULL && plot->y_label.varies) {
 		snprintf(why, WHY_BYTES, "%s would be the same for several KPIs: select one with --kpi%s", same,
 			request->y_label != NULL ? ", or use --names" : "");
-	} else if (request->x_label != NULL && strcmp(request->x_label, "none") != 0 && plot->several_x) {
+	} else if (request->x_label != NULL && strcmp(request->x_label, "none") != 0 && plot->x_label.varies) {
 		snprintf(why, WHY_BYTES, "--xlabel would be the same for several keys: use --names");
-	} else if (!refuse_label('x', request->x_label, plot->x_label, unit_of(plot->x_label, shown_unit), why)) {
-		refuse_label('y', request->y_label, plot->y_label, plot->y_unit, why);
+	} else if (!refuse_label('x', request->x_label, plot->x_label.text, unit_of(plot->x_label.text, shown_unit), why)) {
+		refuse_label('y', request->y_label, plot->y_label.text, plot->y_unit, why);
 	}
 }
