@@ -11,7 +11,9 @@ answers() {
 	cat <<END
 # Questions
 
-Small scenarios in \`scenarios/questions/\` answer these questions. Brackets contain 95 % confidence intervals, unless both ends are within 5 % of the number. The main conclusions also hold for the variations in each scenario's comment, unless the answer says otherwise. Scenarios state them as [claims](claims.md) where possible, so \`synod run questions/08-consistency\` prints and tests the answer. Questions 01 to 12 come from [BlockchainDT](../validation/systems.md#blockchaindt), a ledger of parcel weights.
+Small scenarios answer these questions, and \`synod list scenarios\` shows them under the same numbers. Questions 01 to 12 come from [BlockchainDT](../validation/systems.md#blockchaindt), a ledger of parcel weights. Brackets contain 95 % confidence intervals, unless both ends are within 5 % of the number.
+
+\`synod run questions/08-consistency\` runs a scenario and tests its [claims](claims.md), and \`--kpi latency_mean_s\` prints another KPI. The file's comment has the options for its variations, and for the searches of \`synod explore\` that give the worst attacks. The main conclusions also hold for these variations, unless the answer says otherwise.
 
 In many scenarios, each validator predicts the weight of a parcel. A *scorer* may reject suspicious predictions: \`mad\` rejects those far from the median. An *aggregator*, such as the mean, combines the first quorum of predictions into the *decision*. An *instance* is one batch that the protocol orders, and *shards* are the validators' partitions of the training data. Stakes are equal, except in question 26. A validator has one CPU core, unless an answer says otherwise.
 
@@ -22,7 +24,7 @@ END
 	question 02-saturation "How much latency does a high load cost?" \
 		--kind pareto --by case --x workload.arrivals.rate --log y
 	question 03-optimistic "Can an optimistic path cut the cost of updates that don't conflict?" \
-		--kind line --kpi latency_mean_s --by protocol.fast_path --x workload.conflict --where workload.concurrency=off
+		--kind line --kpi commit_mean_s --by protocol.fast_path --x workload.conflict --where workload.concurrency=off
 	question 04-liars "How many Byzantine validators corrupt the state?" --kind severity --theory
 	question 05-ensembles "Do ensembles and robust aggregators help against attackers?" --kind box --kpi corruption_rate --by aggregator \
 		--where protocol=raft

@@ -16,6 +16,10 @@
 #   against four `adaptive` attackers: --set workload.quorum=n --set 'attacks=[{kind: adaptive, count: 4, steps: 1, aim: against}]' --set 'zip={attacks.0.count: [4], aggregator.faulty: [4]}' --set 'sweep={aggregator: [median, {kind: median, before: nnm}]}'
 #   with a neural network against `min-max`: --set workload.model=mlp --set workload.shards=equal --set 'attacks=[{kind: min-max, count: 3}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
 #
+# Neighbours:
+#   with a leader that picks the gradients: --set 'attacks=[{kind: inner-product, count: 3, epsilon: 0.5}, {kind: pick-reports, nodes: [0]}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}' --set replications=10
+#   without momentum: --set workload.optimiser=sgd --set attacks.0.epsilon=0.5 --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}' --set replications=15
+#
 # Searches, with the options of `synod explore`:
 #   three attackers: --worst accuracy --liars 3 --runs 200 --without adaptive --set protocol=pbft --set 'sweep={aggregator: [{kind: median, before: nnm, faulty: 3}]}' --set 'zip={validators: [10]}'
 title: Training under attack
