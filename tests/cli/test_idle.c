@@ -202,9 +202,9 @@ static void only_first_is_noted(const char *format, const char *noted, const cha
 TEST(alie_without_a_shift_is_no_attack)
 {
 	only_first_is_noted(
-		"validators: @\nworkload: fltrain\nattacks: [{kind: alie, count: 2}]", "8", "9", "is no attack");
+		"validators: @\nworkload: fltrain\nattacks: [{kind: alie, count: 2}]", "8", "9", "about the honest mean");
 	only_first_is_noted(
-		"validators: 7\nworkload: fltrain\nattacks: [{kind: alie, count: 1@}]", "", ", z: 1", "is no attack");
+		"validators: 7\nworkload: fltrain\nattacks: [{kind: alie, count: 1@}]", "", ", z: 1", "about the honest mean");
 }
 
 TEST(parts_that_mislead_in_training)
