@@ -1,7 +1,7 @@
 # How much computing do predictions by many validators cost?
 #
 # Each validator's prediction has a random error of 5 %, and takes no CPU time or 50 ms. With `central`,
-# the validators predict, but do not agree.
+# the validators predict, but do not agree. Its server forwards each prediction to all of them, unless `voters` is 1.
 #
 # Neighbours:
 #   with the median: --set aggregator=median --set 'sweep={protocol: [raft, pbft], predictor.cost: [50 ms], validators: [1, 64]}'

@@ -1,7 +1,7 @@
 # Which reward rule resists selfish contributors?
 #
 # Seven validators train a classifier together and are paid for their gradients. One of them works honestly, or computes
-# its gradients from the others.
+# its gradients from the others. It then sends their mean (`alie` with `z` 0), since it wants the reward and not to do harm.
 #
 # Neighbours:
 #   with the geometric median: --set aggregator=geometric-median
@@ -9,6 +9,7 @@
 #   with the geometric median and free training: --set aggregator=geometric-median --set costs.gradient=0
 #   with copied gradients: --set aggregator=geometric-median --set 'sweep={rewards: [{kind: proportional, outliers: mad, exclude: on}], attacks: [[{kind: honest, nodes: [6]}], [{kind: free-rider, nodes: [6]}]]}'
 #   with FoolsGold: --set aggregator=foolsgold --set replications=40
+#   with FoolsGold and a neural network: --set aggregator=foolsgold --set 'workload={kind: fltrain, model: mlp}' --set 'sweep={rewards: [proportional, tiered], attacks: [[{kind: honest, nodes: [6]}], [{kind: alie, nodes: [6], direction: up}]]}'
 #
 # Searches, with the options of `synod explore`:
 #   one validator: --worst profit_of_attackers --liars 1 --runs 200
