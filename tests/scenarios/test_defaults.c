@@ -64,9 +64,9 @@ TEST(defaults_of_another_version)
 TEST(wrong_defaults)
 {
 	expect_error(SMALL "defaults: 0.10",
-		"t.yaml:4:11: error: defaults must be 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1.0, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.7, 1.8 or a map, got 0.10");
+		"t.yaml:4:11: error: defaults must be 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1.0, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.7, 1.8, 1.9 or a map, got 0.10");
 	expect_error(SMALL "defaults: [0.1]",
-		"t.yaml:4:11: error: defaults must be 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1.0, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.7, 1.8 or a map, got a list");
+		"t.yaml:4:11: error: defaults must be 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1.0, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.7, 1.8, 1.9 or a map, got a list");
 	expect_error(SMALL "sweep: {defaults: [0.1, 0.2]}",
 		"t.yaml:4:9: error: `defaults` can't be swept: it applies to the whole sweep");
 	expect_error(SMALL "defaults: {protocol pbft: {batch: none}}",
