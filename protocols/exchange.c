@@ -213,9 +213,10 @@ static double rounds_unmixed(const struct measured *run)
 }
 
 static const struct kpi own_kpis[] = {
-	{KPI(SHARE, "values_missed", "missed values", values_missed), .traits = KPI_OF_SYSTEM, .since = 5,
+	{KPI(SHARE, "values_missed", "missed values", values_missed), .traits = KPI_OF_SYSTEM, .since = RELEASE(0, 5),
 		.help = "`exchange`, `approximate`: share of the peers' values without which a validator ended their round"},
-	{KPI(SHARE, "rounds_unmixed", "rounds without mixing", rounds_unmixed), .traits = KPI_OF_SYSTEM, .since = 5,
+	{KPI(SHARE, "rounds_unmixed", "rounds without mixing", rounds_unmixed), .traits = KPI_OF_SYSTEM,
+		.since = RELEASE(0, 5),
 		.help = "`exchange`, `approximate`: share of the validators' rounds in which a validator had no value of a "
 				"peer, or kept its own because the aggregator had too few values or declined"},
 	{0},

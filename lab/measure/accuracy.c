@@ -116,25 +116,25 @@ KPI_IS(corruption_rate_worst, mean_worst(run->lab, true))
 const struct kpi_table worst_kpis = {
 	.kpis =
 		(const struct kpi[]){
-			{KPI(VALUE, "mae_worst", "mean worst error", mae_worst), .importance = KPI_OUTCOME, .since = 9,
+			{KPI(VALUE, "mae_worst", "mean worst error", mae_worst), .importance = KPI_OUTCOME, .since = RELEASE(0, 9),
 				.unit = UNIT_OF_VALUES, .shown = {.heading = "mae_worst", .decimals = 4}, .shown_with = "worst_exact",
 				.help =
 					"with `kpi.worst`: mean over the decided items of the largest error that the attackers could have caused with any values; infinite if one is unbounded. Unless `worst_exact` is 1, the error is at least this"},
 			{KPI(SHARE, "corruption_rate_worst", "corruptible decisions", corruption_rate_worst),
-				.importance = KPI_OUTCOME, .since = 9, .share_of = "decided",
+				.importance = KPI_OUTCOME, .since = RELEASE(0, 9), .share_of = "decided",
 				.shown = {.heading = "corruptible", .decimals = 4}, .shown_with = "worst_exact",
 				.help =
 					"with `kpi.worst`: share of the decisions that the attackers could have corrupted, as in `corruption_rate`. Unless `worst_exact` is 1, the share is at least this"},
-			{KPI(SHARE, "worst_exact", "runs with exact worst errors", worst_exact), .since = 9,
+			{KPI(SHARE, "worst_exact", "runs with exact worst errors", worst_exact), .since = RELEASE(0, 9),
 				.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
 				.help = "with `kpi.worst`: 1 if the run's worst errors are exact; 0 if a search has found them or some report did not count, so that attackers may cause more"},
-			{KPI(SHARE, "worst_unbounded", "runs with an unbounded error", worst_unbounded), .since = 9,
+			{KPI(SHARE, "worst_unbounded", "runs with an unbounded error", worst_unbounded), .since = RELEASE(0, 9),
 				.share_of = SHARE_OF_RUNS,
 				.help = "with `kpi.worst`: 1 if attackers could have made some error arbitrarily large, so that `mae_worst` is infinite (`null` in JSON); otherwise 0"},
-			{KPI(SHARE, "worst_partial", "runs whose worst case lacks reports", worst_partial), .since = 10,
+			{KPI(SHARE, "worst_partial", "runs whose worst case lacks reports", worst_partial), .since = RELEASE(1, 0),
 				.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
 				.help = "with `kpi.worst`: 1 if an item closed without a report that was sent, or that an attacker could have sent; otherwise 0"},
-			{KPI(SHARE, "worst_history", "runs whose worst case has a history", worst_history), .since = 10,
+			{KPI(SHARE, "worst_history", "runs whose worst case has a history", worst_history), .since = RELEASE(1, 0),
 				.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
 				.help = "with `kpi.worst`: 1 if the scorer or the aggregator has a memory, so that the worst errors hold only for the history of this run; otherwise 0"},
 			{0}},

@@ -8,7 +8,7 @@ const struct kpi_table connection_kpis = {
 	.kpis =
 		(const struct kpi[]){
 			{KPI(SHARE, "connection_busy", "use of a connection's window", connection_busy),
-				.traits = KPI_OF_SYSTEM | KPI_UTILISATION, .since = 3,
+				.traits = KPI_OF_SYSTEM | KPI_UTILISATION, .since = RELEASE(0, 3),
 				.help = "mean share of `network.transport.window` that was under way on the busiest connection"},
 			{0}},
 	.view = VIEW_RUN,

@@ -36,7 +36,7 @@ const struct kpi_table agreement_kpis = {
 			{KPI(COUNT, "instances", "instances", instances), .repeats = KPI_REDUNDANT, .covers = COVERS_ALL,
 				.neither_is_better = true, .help = "instances that at least one validator has committed"},
 			{KPI(TIME, "block_time_mean_s", "mean time between blocks", block_time_mean), .repeats = KPI_REDUNDANT,
-				.since = 3,
+				.since = RELEASE(0, 3),
 				.help = "mean time between the proposals of consecutive committed instances, over the whole run; it "
 						"includes failed views and the time in which leaders wait for requests"},
 			{0}},
@@ -164,7 +164,7 @@ const struct kpi_table safety_kpis = {
 		{KPI(TIME, "first_violation_s", "first violation", first_violation), .covers = COVERS_ALL,
 			.traits = KPI_UNTIL_HARM, .event = &a_violation, .help = "time of the first violation"},
 		{KPI(VALUE, "validators_behind", "validators left behind", validators_behind), .traits = KPI_OF_SYSTEM,
-			.since = 4, .unit = "nodes",
+			.since = RELEASE(0, 4), .unit = "nodes",
 			.help =
 				"honest validators that are up and connected, but do not execute what others have executed, not even "
 				"after 21 further requests, and have stopped advancing; a validator that is only too slow gets the note "

@@ -126,11 +126,11 @@ KPI_IS(disagreement_rate, mean_spread(run->lab, true))
 
 static const struct kpi kpis[] = {
 	{KPI(VALUE, "disagreement", "disagreement", disagreement), .importance = KPI_OUTCOME, .unit = UNIT_OF_VALUES,
-		.since = 5, .shown = {.heading = "disagreement", .decimals = 4, .with_audiences = true},
+		.since = RELEASE(0, 5), .shown = {.heading = "disagreement", .decimals = 4, .with_audiences = true},
 		.help = "mean over items of the largest distance between two honest validators' decisions, for vectors in any "
 				"coordinate; covers the items that at least two honest validators decided, also if these crash later; "
 				"no value for classes and training"},
-	{KPI(SHARE, "disagreement_rate", "items in disagreement", disagreement_rate), .since = 5,
+	{KPI(SHARE, "disagreement_rate", "items in disagreement", disagreement_rate), .since = RELEASE(0, 5),
 		.help = "share of the items of `disagreement` whose distance exceeds the largest error of a correct decision, "
 				"as in `corruption_rate`"},
 	{0},

@@ -266,6 +266,29 @@ TEST(a_module_keeps_the_names_of_its_kpis)
 	expect("test $($INSTALLED show own.h5 --csv | tr , '\\n' | grep -cx 42) = $(wc -l <names.h)", 0, NULL);
 }
 
+/* Modules that were written before 1.9 have `.since = 17` for RELEASE(1, 7). */
+TEST(both_spellings_of_a_release_order_the_columns)
+{
+	write_file("dated.c",
+		"#include \"synod/workload.h\"\n"
+		"struct own { struct workload_common common; };\n"
+		"static const struct param params[] = {CLIENT_PARAMS(NULL, \"idle\"), PARAM_END};\n"
+		"static double answer(const struct measured *run) { return 7; }\n"
+		"#define OWN(name, release) {KPI(VALUE, #name, \"own\", answer), .help = \"own\", .since = release},\n"
+		"static const struct kpi kpis[] = {OWN(my_e, RELEASE(1, 8)) OWN(my_d, 17) OWN(my_c, RELEASE(1, 6))\n"
+		"OWN(my_b, 10) OWN(my_a, 9) {0}};\n"
+		"static void arrives(struct outside *outside, void *state, uint32_t item)\n"
+		"{ outside_submit(outside, item, &(struct command){.sender = outside_client(outside, item)}); }\n"
+		"static const struct app own = {.plugin = {PLUGIN(\"own\", params, struct own), .summary = \"own\"},\n"
+		".commands = (const struct command_kind[]){{\"ask\"}, {0}}, .kpis = (const struct kpi_table[]){{.kpis = kpis}, {0}},\n"
+		".has_clients = true, .arrives = arrives};\n"
+		"SYNOD_MODULE(.name = \"dated\", .workloads = {&own});\n");
+	write_file("dated.yaml", "{validators: 4, protocol: pbft, workload: own, stop: {items: 2}}\n");
+	expect(CC "dated.c -o dated.so && $INSTALLED run dated.yaml -q --module dated.so -o dated.h5", 0, NULL);
+	expect(
+		"$INSTALLED show dated.h5 --csv | head -n 1 | tr , '\\n' | grep ^my_ | xargs", 0, "my_a my_b my_c my_d my_e\n");
+}
+
 TEST(a_changed_module_is_another_build)
 {
 	expect(

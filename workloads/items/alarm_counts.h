@@ -25,8 +25,9 @@ extern const struct kpi_event first_alarm;
 		.help = \
 			"time to the run's first true alarm, from the first false report of the validator that it names, or from the " \
 			"beginning of a drift; undefined without such an alarm"}, \
-		{KPI(SHARE, "noticed", "runs with a noticed change", noticed), .since = 8, .share_of = SHARE_OF_RUNS, \
-			.more_is_better = true, .traits = KPI_OF_SYSTEM, .shown = {.heading = "noticed", .decimals = 2}, \
+		{KPI(SHARE, "noticed", "runs with a noticed change", noticed), .since = RELEASE(0, 8), \
+			.share_of = SHARE_OF_RUNS, .more_is_better = true, .traits = KPI_OF_SYSTEM, \
+			.shown = {.heading = "noticed", .decimals = 2}, \
 			.help = \
 				"1 if the monitor raised an alarm about a false report or a drift, and 0 if it missed the change until the end of the run; undefined without a change"}, \
 		{KPI(TIME, "change_from_s", "beginning of the change", change_from), .repeats = KPI_REDUNDANT, \

@@ -255,8 +255,8 @@ double committee_report(struct outside *outside, const struct fltrain_shared *sh
 KPI_VALUE(captured_rounds, TRAINING->shared->committee == NULL ? real_nan() : TRAINING->n_captured);
 
 const struct kpi committee_kpis[] = {
-	{KPI(VALUE, "captured_rounds", "captured rounds", captured_rounds), .since = 7, .importance = KPI_OUTCOME,
-		.shown = {.heading = "captured", .decimals = 1}, .shown_with = "captured_rounds",
+	{KPI(VALUE, "captured_rounds", "captured rounds", captured_rounds), .since = RELEASE(0, 7),
+		.importance = KPI_OUTCOME, .shown = {.heading = "captured", .decimals = 1}, .shown_with = "captured_rounds",
 		.help =
 			"`fltrain` with a `committee`: completed rounds in which more than half of the members were attackers, also before or after their attacks"},
 	{0},

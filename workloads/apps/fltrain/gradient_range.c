@@ -230,9 +230,9 @@ static double rounds_over_bound(const struct measured *run)
 	return training->own_models != NULL ? real_nan() : range_n_over_bound(training->range);
 }
 
-const struct kpi gradient_range_kpis[] = {RANGE_KPI(outside_share, 5),
+const struct kpi gradient_range_kpis[] = {RANGE_KPI(outside_share, RELEASE(0, 5)),
 	{KPI(VALUE, "rounds_over_bound", "rounds with too many attackers", rounds_over_bound), .covers = COVERS_ALL,
-		.since = 5,
+		.since = RELEASE(0, 5),
 		.help =
 			"`fltrain`: rounds that gathered more false gradients than the aggregator tolerates with its `before`, counted before the scorer; "
 			"NaN: under `exchange`, or if no bound is known, as for a mean after clipping"},

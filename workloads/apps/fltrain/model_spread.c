@@ -135,17 +135,18 @@ KPI_VALUE(model_distance, SPREAD.distance);
 
 const struct kpi model_spread_kpis[] = {
 	{KPI(SHARE, "accuracy_mean", "mean accuracy", accuracy_mean), .repeats = "accuracy", .traits = KPI_OF_MODEL,
-		.more_is_better = true, .since = 5,
+		.more_is_better = true, .since = RELEASE(0, 5),
 		.help =
 			"`fltrain` with one session: mean of the final test accuracies of the live nodes that are in no attack"},
 	{KPI(SHARE, "accuracy_worst_node", "accuracy of the worst node", accuracy_worst_node), .repeats = "accuracy",
-		.traits = KPI_OF_MODEL, .more_is_better = true, .since = 5, .shown = {.heading = "worst node", .decimals = 3},
-		.shown_with = "rounds_unmixed", .help = "the lowest of the accuracies of `accuracy_mean`"},
+		.traits = KPI_OF_MODEL, .more_is_better = true, .since = RELEASE(0, 5),
+		.shown = {.heading = "worst node", .decimals = 3}, .shown_with = "rounds_unmixed",
+		.help = "the lowest of the accuracies of `accuracy_mean`"},
 	{KPI(SHARE, "accuracy_of_mean", "accuracy of the averaged model", accuracy_of_mean), .repeats = KPI_REDUNDANT,
-		.traits = KPI_OF_MODEL, .more_is_better = true, .since = 5,
+		.traits = KPI_OF_MODEL, .more_is_better = true, .since = RELEASE(0, 5),
 		.help = "test accuracy of the model with the mean weights of the nodes of `accuracy_mean`"},
-	{KPI(VALUE, "model_distance", "distance from the mean model", model_distance), .traits = KPI_OF_MODEL, .since = 5,
-		.shown = {.heading = "distance", .decimals = -3}, .shown_with = "rounds_unmixed",
+	{KPI(VALUE, "model_distance", "distance from the mean model", model_distance), .traits = KPI_OF_MODEL,
+		.since = RELEASE(0, 5), .shown = {.heading = "distance", .decimals = -3}, .shown_with = "rounds_unmixed",
 		.help = "Euclidean distance of the models of `accuracy_mean` from their mean, as a root mean square"},
 	{0},
 };

@@ -240,9 +240,9 @@ KPI_VALUE(clients_lost, CLIENTS == NULL ? real_nan() : (double)CLIENTS->n_lost);
 KPI_VALUE(clients_late, CLIENTS == NULL ? real_nan() : (double)CLIENTS->n_late);
 
 const struct kpi cohort_kpis[] = {
-	{KPI(VALUE, "clients_lost", "clients that dropped out", clients_lost), .covers = COVERS_ALL, .since = 6,
+	{KPI(VALUE, "clients_lost", "clients that dropped out", clients_lost), .covers = COVERS_ALL, .since = RELEASE(0, 6),
 		.help = "`fltrain` with a `population`: drawn clients that dropped out, summed over the completed rounds"},
-	{KPI(VALUE, "clients_late", "late clients", clients_late), .covers = COVERS_ALL, .since = 6,
+	{KPI(VALUE, "clients_late", "late clients", clients_late), .covers = COVERS_ALL, .since = RELEASE(0, 6),
 		.help =
 			"`fltrain` with a `population`: drawn clients that did not drop out, but whose round ended before their gradient arrived"},
 	{0},

@@ -160,12 +160,12 @@ KPI_VALUE(workers_punished, ((const struct market *)run->application)->n_honest_
 
 const struct kpi worker_profit_kpis[] = {
 	{KPI(VALUE, "job_profit_honest", "profit from a computed job", job_profit_honest), .traits = KPI_OF_SYSTEM,
-		.unit = "ether", .since = 3, .more_is_better = true,
+		.unit = "ether", .since = RELEASE(0, 3), .more_is_better = true,
 		.help = "`jobs`: a worker's mean pay for a job that it computes, less `costs.job`, gas and lost stake"},
 	{KPI(VALUE, "job_profit_lazy", "profit from a job with cheating", job_profit_lazy), .traits = KPI_OF_SYSTEM,
-		.unit = "ether", .since = 3,
+		.unit = "ether", .since = RELEASE(0, 3),
 		.help = "`jobs`: the same for a job in which the worker is lazy, or cheats in another way"},
-	{KPI(COUNT, "workers_punished", "honest workers punished", workers_punished), .covers = COVERS_ALL, .since = 3,
-		.help = "`jobs`: workers that never cheated, but lost stake or can get no further job"},
+	{KPI(COUNT, "workers_punished", "honest workers punished", workers_punished), .covers = COVERS_ALL,
+		.since = RELEASE(0, 3), .help = "`jobs`: workers that never cheated, but lost stake or can get no further job"},
 	{0},
 };
