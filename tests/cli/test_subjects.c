@@ -1,0 +1,67 @@
+/* The default table shows the quantity that an experiment is about. */
+#include "program.h"
+
+ALL_TESTS_WITH(make_folder, remove_folder);
+
+/* Keeps the table, and drops the lines below it. */
+#define TABLE " | sed '/^$/q'"
+#define PARCELS "validators: 7\nprotocol: pbft\nworkload: dimweight\nstop: {items: 10}\nreplications: 2\n"
+
+TEST(a_sweep_over_any_size_shows_the_traffic)
+{
+	write_file("t.yaml", PARCELS "attacks: [{kind: random, count: 2}]\nscorer: mad\n");
+	expect("COLUMNS=80 $SYNOD run t.yaml --set 'sweep.validators=[7, 10]' | grep bytes", 1, NULL);
+	expect("COLUMNS=80 $SYNOD run t.yaml --set 'sweep={node.signature_size: [auto, 1 KiB]}' -o t.h5" TABLE, 0,
+		"bytes/item");
+	expect("COLUMNS=80 $SYNOD show t.h5 --summary" TABLE, 0, "bytes/item");
+	expect("COLUMNS=80 $SYNOD run t.yaml --set 'sweep={protocol.state_chunk: [1 KiB, 1 MiB]}'" TABLE, 0, "bytes/item");
+	expect("COLUMNS=80 $SYNOD run t.yaml --set 'sweep.node=[{signature_size: 1 B}, {signature_size: 9 kB}]'" TABLE, 0,
+		"bytes/item");
+}
+
+TEST(a_bandwidth_or_an_equal_size_is_no_swept_size)
+{
+	write_file("t.yaml", PARCELS "attacks: [{kind: random, count: 2}]\nscorer: mad\n");
+	expect("COLUMNS=80 $SYNOD run t.yaml --set 'sweep.network=[{bandwidth: 1 MB/s}, {bandwidth: 9 MB/s}]'" TABLE
+		   " | grep bytes",
+		1, NULL);
+	expect("COLUMNS=80 $SYNOD run t.yaml --set 'sweep.protocol=[{kind: pbft, state_chunk: 1 KiB, batch: 1}, "
+		   "{kind: pbft, state_chunk: 1024 B, batch: 2}]'" TABLE " | grep bytes",
+		1, NULL);
+}
+
+TEST(the_traffic_joins_the_other_columns)
+{
+	write_file(
+		"t.yaml", PARCELS "sweep: {validators: [4, 7], protocol: [raft, pbft], node.signature_size: [32 B, 999 B]}\n");
+	expect("$SYNOD run t.yaml" TABLE " | grep 'mae.*latency.*msgs/item.*bytes/item'", 0, NULL);
+	expect("COLUMNS=30 $SYNOD run t.yaml", 0, "bytes_per_item");
+}
+
+TEST(a_sweep_into_overload_shows_the_throughput)
+{
+	write_file("t.yaml",
+		"validators: 4\nworkload: dimweight\nnetwork: {bandwidth: 1 Mbit/s}\nattacks: [{kind: random, count: 1}]\n"
+		"stop: {time: 3 s}\nreplications: 2\n"
+		"sweep: {protocol: [raft, pbft], scorer: [none, mad], workload.arrivals: [10 /s, 400 /s]}\n");
+	expect("COLUMNS=90 $SYNOD run t.yaml" TABLE " | tee table | grep overloaded && grep -E 'items/s|steady' table", 0,
+		NULL);
+}
+
+TEST(a_swept_threshold_shows_both_error_rates)
+{
+	write_file("t.yaml", PARCELS "attacks: [{kind: inflation, count: 2}]\nscorer: iqr\n");
+	expect(
+		"$SYNOD run t.yaml --set 'sweep.scorer.threshold=[0.01, 0.9]'" TABLE " | grep 'accepted.*rejected'", 0, NULL);
+	expect("$SYNOD run t.yaml --set 'sweep.scorer=[{kind: mad, threshold: 0}, {kind: mad, threshold: 0.001}]'" TABLE
+		   " | grep 'accepted.*rejected'",
+		0, NULL);
+}
+
+TEST(a_backdoor_shows_its_success)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: backdoor, count: 1}]\n"
+		"replications: 2\nsweep: {aggregator: [mean, median], scorer: [none, mad]}\n");
+	expect("COLUMNS=60 $SYNOD run t.yaml" TABLE, 0, "backdoor");
+}
