@@ -85,7 +85,7 @@ static bool run_for_marks(struct trial *trial, bool *is_refused)
 {
 	memset(counters, 0, n_counters);
 	memset(was_equal, 0, sizeof(was_equal));
-	*is_refused = !trial_check(trial);
+	*is_refused = !trial_check(trial, NULL);
 	const bool has_result = *is_refused || outcome_run(&trial->outcome);
 	outcome_close(&trial->outcome);
 	return has_result;
@@ -118,7 +118,7 @@ static bool change(struct draft *draft, struct dice *dice, size_t n_changes)
 	static struct trial trials[2];
 	static struct draft changed;
 	struct trial *now = &trials[0], *next = &trials[1];
-	if (!write_text(draft, now->side.text) || !trial_check(now)) {
+	if (!write_text(draft, now->side.text) || !trial_check(now, NULL)) {
 		return false;
 	}
 	for (size_t i = 1; i <= n_changes && draft->n < DRAFT_ENTRIES - 16; i++) {
@@ -127,7 +127,7 @@ static bool change(struct draft *draft, struct dice *dice, size_t n_changes)
 		if (!write_text(&changed, next->side.text)) {
 			continue;
 		}
-		if ((i == n_changes && dice_chance(dice, 0.3)) || trial_check(next)) {
+		if ((i == n_changes && dice_chance(dice, 0.3)) || trial_check(next, NULL)) {
 			struct trial *const last = now;
 			*draft = changed;
 			outcome_close(&last->outcome);

@@ -124,13 +124,14 @@ static void find_places(struct trial *trial)
 	fclose(out);
 }
 
-bool trial_check(struct trial *trial)
+bool trial_check(struct trial *trial, const char *set)
 {
 	struct outcome *outcome = &trial->outcome;
 	assert(outcome->file == NULL);
 	outcome->side = &trial->side;
 	struct diagnostics *diagnostics = diagnostics_create();
-	outcome->file = scenario_parse(trial->side.text, strlen(trial->side.text), "case", ".", NULL, 0, diagnostics);
+	outcome->file = scenario_parse(
+		trial->side.text, strlen(trial->side.text), "case", ".", &set, set != NULL, diagnostics);
 	if (outcome->file != NULL) {
 		outcome->scenario = scenario_point(outcome->file, scenario_n_points(outcome->file) - 1);
 		run_schemas_init(&outcome->schemas, outcome->file);
@@ -143,4 +144,13 @@ bool trial_check(struct trial *trial)
 	diagnostics_destroy(diagnostics);
 	find_places(trial);
 	return outcome->file != NULL;
+}
+
+bool trial_has_other_digits(const struct trial *trial)
+{
+	if (!GSL_FUSES || trial->outcome.file == NULL) {
+		return false;
+	}
+	const struct plugin *predictor = trial->outcome.scenario->predictor.plugin;
+	return predictor != NULL && (strcmp(predictor->name, "linear") == 0 || strcmp(predictor->name, "ensemble") == 0);
 }

@@ -22,7 +22,11 @@ struct trial {
 };
 
 void trial_read(struct trial *trial, const char *name);
-/* Checks the text of the trial's side, and opens its outcome. False: it is refused. */
-bool trial_check(struct trial *trial);
+/* Checks the text of the trial's side, and opens its outcome. `set` is NULL, or a change as for `--set`. Returns false if
+ * the scenario is refused. */
+bool trial_check(struct trial *trial, const char *set);
+/* Returns true if this build cannot repeat the stored results of the checked scenario. A GSL that fuses multiplications,
+ * as Debian's does on ARM, gives linear models other last digits. */
+bool trial_has_other_digits(const struct trial *trial);
 
 #endif

@@ -8,8 +8,8 @@
  * `/decisions`. A table's cell has its number of columns, its number of rows and a digest. Only so many columns enter
  * the digest later, since new columns come last. The columns `?check`, `?run` and `?notes` say which notes and errors
  * appear, without their words. An empty cell is not compared: the scenario had no such column when it was stored. */
-#include "folder.h"
 #include "isolated.h"
+#include "store.h"
 #include "test.h"
 
 #include "base/note_list.h"
@@ -20,107 +20,10 @@
 #include <xxhash.h>
 
 #define NUMBERS_PATH SOURCE_FOLDER "/tests/kept/numbers.tsv"
-#define COLUMNS_MAX 1000
-#define CELL_BYTES 200
 
 enum mode { COMPARE, ACCEPT, RELEASE };
 
-/* The children that run the scenarios share this with their parent. */
-struct store {
-	enum mode mode;
-	size_t n_cases, n_columns, n_changed, n_failed, n_without_lua, n_new, n_removed;
-	char stamp[NAME_BYTES]; /* names the release whose columns all scenarios have */
-	char names[CASES_MAX][NAME_BYTES];
-	bool has_row[CASES_MAX];
-	char columns[COLUMNS_MAX][NAME_BYTES];
-	char cells[CASES_MAX][COLUMNS_MAX][CELL_BYTES];
-};
-
-/* --- The file of numbers --- */
-
-static void copy_name(char name[NAME_BYTES], const char *text, size_t n_bytes)
-{
-	assert(n_bytes < NAME_BYTES);
-	memcpy(name, text, n_bytes);
-	name[n_bytes] = '\0';
-}
-
-static void read_row(struct store *store, char *rest)
-{
-	const char *name = strsep(&rest, "\t");
-	size_t i = 0;
-	while (i < store->n_cases && strcmp(store->names[i], name) != 0) {
-		i++;
-	}
-	if (i == store->n_cases) {
-		printf("REMOVED: numbers.tsv has the row `%s`, but there is no such scenario\n", name);
-		store->n_removed++;
-		return;
-	}
-	assert(!store->has_row[i]);
-	store->has_row[i] = true;
-	for (size_t k = 0; rest != NULL; k++) {
-		const char *cell = strsep(&rest, "\t");
-		assert(k < store->n_columns);
-		if (*cell != '\0') {
-			snprintf(store->cells[i][k], CELL_BYTES, "%s", cell);
-		}
-	}
-}
-
-static void read_headings(struct store *store, char *rest)
-{
-	const char *stamp = strsep(&rest, "\t");
-	copy_name(store->stamp, stamp, strlen(stamp));
-	while (rest != NULL) {
-		const char *heading = strsep(&rest, "\t");
-		assert(store->n_columns < COLUMNS_MAX);
-		copy_name(store->columns[store->n_columns++], heading, strlen(heading));
-	}
-}
-
-static void read_numbers(struct store *store)
-{
-	FILE *in = fopen(NUMBERS_PATH, "r");
-	assert(in != NULL);
-	char *line = NULL;
-	size_t capacity = 0;
-	while (getline(&line, &capacity, in) > 0) {
-		line[strcspn(line, "\n")] = '\0';
-		if (store->n_columns == 0) {
-			read_headings(store, line);
-		} else {
-			read_row(store, line);
-		}
-	}
-	free(line);
-	fclose(in);
-}
-
-static void write_numbers(const struct store *store)
-{
-	FILE *out = fopen(NUMBERS_PATH, "w");
-	assert(out != NULL);
-	fputs(store->stamp, out);
-	for (size_t k = 0; k < store->n_columns; k++) {
-		fprintf(out, "\t%s", store->columns[k]);
-	}
-	for (size_t i = 0; i < store->n_cases; i++) {
-		size_t n_cells = store->n_columns;
-		while (n_cells > 0 && *store->cells[i][n_cells - 1] == '\0') {
-			n_cells--;
-		}
-		if (n_cells > 0) { /* a build without Lua cannot run each new scenario */
-			fprintf(out, "\n%s", store->names[i]);
-		}
-		for (size_t k = 0; k < n_cells; k++) {
-			fprintf(out, "\t%s", store->cells[i][k]);
-		}
-	}
-	fputs("\n", out);
-	const int status = fclose(out);
-	assert(status == 0);
-}
+static enum mode mode;
 
 /* --- Results as text --- */
 
@@ -216,15 +119,7 @@ static void write_value(char text[CELL_BYTES], const struct trial *trial, const 
 
 static void store_value(struct store *store, size_t i, const struct trial *trial, const char *column)
 {
-	size_t k = 0;
-	while (k < store->n_columns && strcmp(store->columns[k], column) != 0) {
-		k++;
-	}
-	if (k == store->n_columns) {
-		assert(k < COLUMNS_MAX);
-		copy_name(store->columns[store->n_columns++], column, strlen(column));
-	}
-	write_value(store->cells[i][k], trial, column, "");
+	write_value(store_cell(store, i, column), trial, column, "");
 }
 
 /* These columns of `runs` change if a sentence for people is reworded. */
@@ -295,20 +190,12 @@ static void failed(void *context, size_t i, const char *how, bool at_limit)
 	store->n_failed++;
 }
 
-/* A GSL that fuses multiplications, as Debian's does on ARM, gives linear models other last digits. */
-static bool has_other_digits(const struct outcome *outcome)
-{
-	const struct plugin *predictor = outcome->file != NULL ? outcome->scenario->predictor.plugin : NULL;
-	return GSL_FUSES && predictor != NULL &&
-		(strcmp(predictor->name, "linear") == 0 || strcmp(predictor->name, "ensemble") == 0);
-}
-
 static void run_case(void *context, size_t i)
 {
 	static struct trial trial;
 	struct store *store = context;
 	trial_read(&trial, store->names[i]);
-	if (trial_check(&trial)) {
+	if (trial_check(&trial, NULL)) {
 		outcome_run(&trial.outcome); /* the verdict is compared like any other column */
 	}
 	if (strstr(trial.said, "this needs Lua") != NULL) {
@@ -318,21 +205,19 @@ static void run_case(void *context, size_t i)
 	} else if (!store->has_row[i]) {
 		announce(store, i, &trial);
 		store_all(store, i, &trial);
-	} else if (!has_other_digits(&trial.outcome)) {
+	} else if (!trial_has_other_digits(&trial)) {
 		compare(store, i, &trial);
-		if (store->mode == RELEASE) {
+		if (mode == RELEASE) {
 			store_all(store, i, &trial);
 		}
 	}
 	outcome_close(&trial.outcome);
 }
 
-static struct store *run_all(enum mode mode)
+static struct store *run_all(enum mode wanted)
 {
-	struct store *store = isolated_share(sizeof(*store));
-	store->mode = mode;
-	store->n_cases = folder_enter(WORK_FOLDER, store->names);
-	read_numbers(store);
+	mode = wanted;
+	struct store *store = store_read(NUMBERS_PATH, WORK_FOLDER);
 	isolated_run(&(struct isolated){store->n_cases, run_case, failed, store});
 	printf("Of %zu stored scenarios, %zu are new, %zu have changed and %zu have failed.\n", store->n_cases,
 		store->n_new, store->n_changed, store->n_failed);
@@ -367,10 +252,10 @@ TESTS_MAIN(argc, argv)
 	}
 	struct store *store = run_all(is_release ? RELEASE : ACCEPT);
 	if (is_release) {
-		copy_name(store->stamp, argv[2], strlen(argv[2]));
+		snprintf(store->stamp, sizeof(store->stamp), "%s", argv[2]);
 	}
 	if (store->n_failed == 0) {
-		write_numbers(store);
+		store_write(store, NUMBERS_PATH);
 	}
 	return store->n_failed != 0;
 }
