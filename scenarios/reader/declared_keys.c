@@ -177,6 +177,8 @@ static bool script_declares(
 bool declarations_have(
 	const struct declarations *all, const struct param *key, const char *name, size_t n, bool with_scripts)
 {
+	assert(key != NULL);
+	assert(key->registry != NULL);
 	for (const struct declaration *one = all->first; one != NULL; one = one->next) {
 		struct entry entry;
 		if (!same_word(one->path, strcspn(one->path, "."), key->name, strcspn(key->name, "."))) {

@@ -239,4 +239,16 @@ TEST(errors_name_the_line_and_the_cause)
 	write_file("mine.lua", protocol);
 }
 
+/* The reader asks whether a script declares a key before it corrects the key's spelling, but not within a section. */
+TEST(a_section_of_a_plugin_is_read_beside_a_script)
+{
+	write_file("pay.lua", "function weights(nodes) return {1, 1, 1, 1} end\n");
+	write_file("pay.yaml", "validators: 4\nprotocol: raft\nworkload: dimweight\nrewards: {kind: lua, file: pay.lua}\n");
+	expect("$SYNOD check pay.yaml --set 'rewards={file: pay.lua, plan: {pools: [2]}}'", 1, "rewards needs a `kind`");
+	expect("$SYNOD check pay.yaml --set 'rewards.plan.epochs=[3]'", 0, "epochs: [3]");
+	expect("$SYNOD check pay.yaml --set 'sweep={rewards.plan.epochs: [[3], [4]]}'", 0, "2 points");
+	expect("$SYNOD check pay.yaml --set 'rewards={kind: lua, file: pay.lua, plan: {Epochs: [5]}}'", 0, "epochs: [5]");
+	expect("$SYNOD check pay.yaml --set 'workload={publish: {every: 1 s}}'", 1, "workload needs a `kind`");
+}
+
 ALL_TESTS_WITH(prepare, remove_folder);
