@@ -54,10 +54,11 @@ TEST(a_result_stores_the_note_on_its_sweep)
 	expect("$SYNOD run s.yaml -q -o s.h5 >/dev/null 2>&1 && $SYNOD show s.h5 --notes", 0, "protocol.batch " LOST);
 }
 
-TEST(no_shipped_scenario_loses_a_key)
+TEST(no_shipped_scenario_loses_a_key_or_omits_signatures)
 {
 	expect("for scenario in $SOURCE/scenarios/*.yaml $SOURCE/scenarios/*/*.yaml; do "
-		   "$SYNOD check \"$scenario\" -q || exit; done 2>said && ! grep '" LOST "' said",
+		   "$SYNOD check \"$scenario\" -q || exit; done 2>said && ! grep -e '" LOST
+		   "' -e 'the size of signatures' said",
 		0, NULL);
 }
 

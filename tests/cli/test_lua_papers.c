@@ -254,6 +254,23 @@ TEST(a_script_keeps_its_sizes_unless_it_asks_for_signatures)
 	expect(WITH("traits{signed = true} " STATED) "--set node.signature_size=2420B", 0, " 3330");
 }
 
+#define UNFAIR "synod adds the size of signatures"
+#define RIVALS(list) "$SYNOD check base.yaml --set 'sweep.protocol=[" list "]' "
+#define IS_FAIR " >said 2>&1 && ! grep '" UNFAIR "' said"
+
+TEST(a_script_without_signatures_is_no_fair_rival)
+{
+	expect("{ cat certified.lua; echo 'traits{signed = true}'; } >signed.lua", 0, NULL);
+	expect(RIVALS("certified.lua, tendermint"), 0, "of `tendermint`, but not to those of `certified.lua`");
+	expect(RIVALS("signed.lua, {kind: lua, file: certified.lua}") "--set node.signature_size=auto", 0,
+		"of `signed.lua`, but not to those of `certified.lua`");
+	expect(RIVALS("pbft, certified.lua"), 0, "add `traits{signed = true}`");
+	expect(RIVALS("pbft, signed.lua") IS_FAIR, 0, NULL);
+	expect(RIVALS("raft, certified.lua") IS_FAIR, 0, NULL); /* Raft signs nothing either */
+	expect(RIVALS("pbft, certified.lua") "--set defaults=1.7" IS_FAIR, 0, NULL);
+	expect(RIVALS("pbft, certified.lua") "--set 'sweep.node.signature_size=[0 B, 64 B]'" IS_FAIR, 0, NULL);
+}
+
 TEST(libraries_are_inputs)
 {
 	expect("mkdir in && echo 'return {step = 1}' >in/lib.lua && "

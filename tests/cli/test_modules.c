@@ -289,6 +289,22 @@ TEST(both_spellings_of_a_release_order_the_columns)
 		"$INSTALLED show dated.h5 --csv | head -n 1 | tr , '\\n' | grep ^my_ | xargs", 0, "my_a my_b my_c my_d my_e\n");
 }
 
+#define WITH_SIGNING(value) \
+	"sed 's/^\t.signing = .*/\t.signing = " value ",/' example/streamlet.c >signing.c && " CC \
+	"signing.c rival.c -o signing.so && $INSTALLED check rivals.yaml --module signing.so "
+
+TEST(a_module_without_signatures_is_no_fair_rival)
+{
+	write_file("rival.c",
+		"#include \"synod/protocol.h\"\nextern const struct protocol protocol_streamlet;\n"
+		"SYNOD_MODULE(.name = \"rival\", .protocols = {&protocol_streamlet});\n");
+	write_file("rivals.yaml", "validators: 4\nworkload: requests\nsweep: {protocol: [my-streamlet, hotstuff]}\n");
+	expect(WITH_SIGNING("SIGNING_STATED"), 0, "of `hotstuff`, but not to those of `my-streamlet`");
+	expect(WITH_SIGNING("SIGNING_STATED"), 0, "add `.signing = SIGNING_ADDED`");
+	expect(WITH_SIGNING("SIGNING_ADDED") ">said 2>&1 && ! grep note: said", 0, NULL);
+	expect(WITH_SIGNING("SIGNING_INCLUDED") ">said 2>&1 && ! grep note: said", 0, NULL);
+}
+
 TEST(a_changed_module_is_another_build)
 {
 	expect(
