@@ -94,4 +94,12 @@ TEST(refusals_name_the_missing_scores)
 		"only some runs are trainings");
 }
 
+/* The scenario that is printed for people omits the key, because setting it would change the table. */
+TEST(the_json_of_check_has_the_default_window)
+{
+	write_study();
+	expect("$SYNOD check s.yaml --json | tr -d ' \\n'", 0, "\"series\":{\"window\":\"1s\"}");
+	expect("$SYNOD check s.yaml >printed.yaml && ! grep '^series' printed.yaml", 0, NULL);
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);
