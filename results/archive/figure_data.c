@@ -143,6 +143,12 @@ static void finish(struct data_file *data)
 	free(data->comment);
 }
 
+/* Returns true if the current row is the first of the two empty lines that separate blocks. Reads the next row. */
+static bool is_between_blocks(struct data_file *data)
+{
+	return data->line[0] == '\n' && next_row(data) && data->line[0] == '\n';
+}
+
 struct figure_comparison figure_data_compare(const char *old_path, const char *new_path)
 {
 	struct data_file old = {.file = fopen(old_path, "r")}, new = {.file = fopen(new_path, "r")};
@@ -150,7 +156,8 @@ struct figure_comparison figure_data_compare(const char *old_path, const char *n
 	while (!comparison.has_other_rows) {
 		const bool has_old = next_row(&old), has_new = next_row(&new);
 		if (!has_old || !has_new) {
-			comparison.has_other_rows = has_old || has_new;
+			comparison.is_identical &= !has_new;
+			comparison.has_other_rows = has_old || (has_new && !is_between_blocks(&new));
 			break;
 		}
 		compare_rows(&old, &new, &comparison);

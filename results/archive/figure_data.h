@@ -8,13 +8,14 @@
 
 /* The lists have the form "`low`, `high`", and omit the names for which they lack room. */
 struct figure_comparison {
-	bool is_identical;                  /* apart from comments */
-	bool has_other_rows;                /* the blocks differ in their number or length, or a file is missing */
+	bool is_identical;   /* apart from comments */
+	bool has_other_rows; /* the new file has fewer blocks or blocks of other lengths, or a file is missing */
 	char differing[FIGURE_NAMES_BYTES]; /* the columns that both files have, with another value in some row */
 	char lacking[FIGURE_NAMES_BYTES];   /* the columns that only the old file has */
 };
 
-/* The old file may come from a stranger. Columns that only the new file has are ignored. */
+/* The old file may come from a stranger. Columns that only the new file has are ignored, and so are its
+ * further blocks after the last one of the old file. */
 struct figure_comparison figure_data_compare(const char *old_path, const char *new_path);
 
 #endif

@@ -144,7 +144,7 @@ static int verify_runs(const struct unpacked *archive)
 	return status < 0 ? ARCHIVE_FAILED : status;
 }
 
-/* Tells how the data of a figure compare. Another version may add columns, or draw other data from the same result, such as
+/* Tells how the data of a figure compare. Another version may add columns or series, or draw other data from the same result, such as
  * another band. A figure with other data is then counted in `n_unverified`. */
 static int judge_figure(
 	const struct unpacked *archive, const char *name, const struct figure_comparison *data, size_t *n_unverified)

@@ -227,6 +227,9 @@ TEST(an_older_figure_is_compared_by_the_names_of_its_columns)
 	expect_figure("/^#/ {sub(/median/, \"middle\")} /^[^#]/ && NF == 7 {$4 = 5}", "draws other numbers for `middle`;");
 	expect_figure(
 		"/q1/ {$0 = $0 \", mode\"} /^[^#]/ && NF == 7 {$8 = 5}", "figure line: not verified for `mode`, which");
+	/* The new figure has a further block, or a further row in the old figure's last block. */
+	expect_figure("/^$/ {exit}", "figure line: reproduced\n");
+	expect_figure("/^[^#]/ {exit}", "draws it with other rows");
 	expect_figure("/^[^#]/ && NF == 7 {print}", "draws it with other rows");
 	expect(REVIEW "edited.zip", 0, "compared: the scenario, the numbers of the result; nothing else");
 	nothing_is_left();
