@@ -56,7 +56,7 @@ static bool add_line(struct given_names *names, char *line)
 		name++;
 	}
 	names->list = memory_grow(names->list, sizeof(*names->list), names->n + 1, &names->capacity);
-	names->list[names->n++] = (struct given_name){memory_copy_text(line), memory_copy_text(name), false};
+	names->list[names->n++] = (struct given_name){.what = memory_copy_text(line), .name = memory_copy_text(name)};
 	return name[0] != '\0' && strlen(name) <= NAME_BYTES_MAX;
 }
 
@@ -100,6 +100,16 @@ const char *given_name(struct given_names *names, const char *what)
 		}
 	}
 	return NULL;
+}
+
+const char *given_name_of_kind(struct given_names *names, const char *kind)
+{
+	for (size_t i = 0; names != NULL && i < names->n; i++) {
+		if (names->list[i].is_of_one_value && strcmp(names->list[i].what, kind) == 0) {
+			return NULL;
+		}
+	}
+	return given_name(names, kind);
 }
 
 bool given_names_print_unused(const struct given_names *names, const char *subject, FILE *out)
