@@ -1,3 +1,4 @@
+#include "archive_program.h"
 #include "argument_errors.h"
 #include "command.h"
 #include "file_versions.h"
@@ -198,6 +199,23 @@ static const struct figures_request *with_output(struct figures_request *request
 	return request;
 }
 
+/* The files of a figure are named after its kind, so a second study replaces only those kinds that it also has. */
+static void warn_of_other_figures(const struct figures_request *request)
+{
+	if (request->kind != NULL || request->name != NULL) {
+		return; /* single figures of several results often share a folder on purpose */
+	}
+	const char *folder = request->directory != NULL ? request->directory : "figures";
+	char *others = figures_of_other_results(&this_program, folder, request->path);
+	if (others[0] != '\0') {
+		fflush(stdout);
+		fprintf(stderr,
+			"synod: note: the folder %s also contains figures of another result: %s. Delete them, or give each study its own folder with -o.\n",
+			folder, others);
+	}
+	free(others);
+}
+
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
 	if (values[OPTION_LIST].n > 0) {
@@ -273,6 +291,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 		explain_missing_kpi(request.kpi, &error);
 		explain_newer_kpi(request.kpi, arguments, 1, &error);
 		complain("%s", error.text);
+	} else {
+		warn_of_other_figures(&request);
 	}
 	theorist_close(&theorist);
 	free(gnuplot_data);

@@ -1,6 +1,13 @@
 #include "figure_origin.h"
 
+#include "archive/archive.h"
+#include "base/memory.h"
+#include "results/results.h"
+
+#include <dirent.h>
+#include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define MADE "# Made by `synod plot` from the result "
@@ -45,4 +52,31 @@ bool drawn_figure_read(const struct archive_program *program, const char *script
 		sscanf(line + strlen(MADE), "%32[0-9a-f]", figure->digest) == 1 && read_options(program, file, figure);
 	fclose(file);
 	return good;
+}
+
+int is_figure_script(const struct dirent *entry)
+{
+	const char *dot = strrchr(entry->d_name, '.');
+	return dot != NULL && strcmp(dot, ".gp") == 0 && strcmp(entry->d_name, "style.gp") != 0;
+}
+
+char *figures_of_other_results(const struct archive_program *program, const char *folder, const char *result)
+{
+	char *text, digest[33], script[PATH_MAX];
+	size_t n_bytes, n_found = 0;
+	FILE *out = must(open_memstream(&text, &n_bytes));
+	struct dirent **scripts = NULL;
+	const int n_scripts = scandir(folder, &scripts, is_figure_script, alphasort);
+	results_digest(result, digest);
+	for (int i = 0; i < n_scripts; i++) {
+		struct drawn_figure figure;
+		snprintf(script, sizeof(script), "%.3700s/%s", folder, scripts[i]->d_name);
+		if (drawn_figure_read(program, script, &figure) && strcmp(figure.digest, digest) != 0) {
+			fprintf(out, "%s%s", n_found++ > 0 ? ", " : "", figure.name);
+		}
+		free(scripts[i]);
+	}
+	free(scripts);
+	fclose(out);
+	return text;
 }

@@ -216,12 +216,6 @@ static int verify_figure(const struct unpacked *archive, const char *script, siz
 	return judge_figure(archive, figure.name, &data, n_unverified);
 }
 
-static int is_figure_script(const struct dirent *entry)
-{
-	const char *dot = strrchr(entry->d_name, '.');
-	return dot != NULL && strcmp(dot, ".gp") == 0 && strcmp(entry->d_name, "style.gp") != 0;
-}
-
 /* The folder's name comes from the archive, so it must not be part of a pattern. */
 static int verify_figures(const struct unpacked *archive)
 {

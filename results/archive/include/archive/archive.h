@@ -30,6 +30,10 @@ char *archive_beside(const char *result);
 
 enum archive_outcome archive_pack(const struct archive_program *program, const struct pack_request *request);
 
+/* Lists the figures in a folder that `synod plot` has drawn from another result than the one at `result`, as "box, line".
+ * The caller frees the text, which is empty if there are none. */
+char *figures_of_other_results(const struct archive_program *program, const char *folder, const char *result);
+
 /* Does the file begin like a zip archive, or is it called one? */
 bool is_archive(const char *path);
 
