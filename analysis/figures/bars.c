@@ -317,6 +317,43 @@ static void begin_lying(struct plot *plot, const struct bars *bars, struct panel
 	}
 }
 
+/* Writes the bars of the c-th colour (or without colours, of the c-th group) and one tint. Returns their number. */
+static size_t write_block(struct plot *plot, const struct bars *bars, size_t c, size_t tint)
+{
+	const struct axis *axes = bars->layout->axes;
+	const bool by_x = axes[AXIS_COLOUR].n_factors == 0;
+	char comment[BLOCK_COMMENT_BYTES];
+	snprintf(comment, sizeof(comment),
+		"%s: %s %s %s: x, mean, low, high, replications, drawn low, drawn high, " TROUBLES_COLUMNS "%s",
+		bars->kpi->quantity.axis, axes[AXIS_PANEL].names[bars->panel],
+		by_x ? axes[AXIS_X].names[c] : axes[AXIS_COLOUR].names[c], axes[AXIS_TINT].names[tint],
+		has_lower_bounds(bars) ? ", at least" : "");
+	plot_block(plot, comment);
+	size_t n = 0;
+	for (size_t x = by_x ? c : 0; x < (by_x ? c + 1 : axes[AXIS_X].n); x++) {
+		write_bar(plot, bars, x, by_x ? 0 : c, tint, &n);
+	}
+	if (n == 0) {
+		fprintf(plot->data, "0 NaN NaN NaN 0 NaN NaN 0 0 0\n");
+	}
+	return n;
+}
+
+void bars_write_undrawn(struct plot *plot, const struct bars *bars)
+{
+	const struct axis *axes = bars->layout->axes;
+	const size_t n_colours = axes[AXIS_COLOUR].n_factors == 0 ? axes[AXIS_X].n : axes[AXIS_COLOUR].n;
+	script_begin_names(plot, &(struct panel){.y_label = bars->kpi->quantity.axis});
+	if (plot->page.x == NULL) { /* as in begin_lying */
+		script_name_x(plot, &axes[AXIS_X]);
+	}
+	for (size_t c = 0; c < n_colours; c++) {
+		for (size_t tint = 0; tint < axes[AXIS_TINT].n; tint++) {
+			write_block(plot, bars, c, tint);
+		}
+	}
+}
+
 /* One block and one style for each colour and tint; without colours, for each group and tint. */
 void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel)
 {
@@ -328,19 +365,7 @@ void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel)
 	const char *comma = "plot ";
 	for (size_t c = 0; c < n_colours; c++) {
 		for (size_t tint = 0; tint < axes[AXIS_TINT].n; tint++) {
-			char comment[BLOCK_COMMENT_BYTES];
-			snprintf(comment, sizeof(comment),
-				"%s: %s %s %s: x, mean, low, high, replications, drawn low, drawn high, " TROUBLES_COLUMNS "%s",
-				bars->kpi->quantity.axis, axes[AXIS_PANEL].names[bars->panel],
-				by_x ? axes[AXIS_X].names[c] : axes[AXIS_COLOUR].names[c], axes[AXIS_TINT].names[tint],
-				has_lower_bounds(bars) ? ", at least" : "");
-			size_t block = plot_block(plot, comment), n = 0;
-			for (size_t x = by_x ? c : 0; x < (by_x ? c + 1 : axes[AXIS_X].n); x++) {
-				write_bar(plot, bars, x, by_x ? 0 : c, tint, &n);
-			}
-			if (n == 0) {
-				fprintf(plot->data, "0 NaN NaN NaN 0 NaN NaN 0 0 0\n");
-			}
+			const size_t block = plot->n_blocks, n = write_block(plot, bars, c, tint);
 			size_t shown = by_x ? layout_x_colour(bars->layout, c) : axes[AXIS_COLOUR].styles[c];
 			bool pale = axes[AXIS_TINT].n == 2 && tint == 0;
 			struct bar_block own = {block, plot_style(shown), pale ? PLOT_PALE : 1.0, .empty = n == 0};

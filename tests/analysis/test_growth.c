@@ -106,7 +106,7 @@ TEST_WITH(test_the_knee, folder_setup, folder_teardown)
 	const double windows[] = {4, .9, 1.2, 10, 7, .95, 1.9, 10};
 	write_runs(in_folder(state, "windows.h5"), "validators", service, 3, windows, 2);
 	expect_figures(FIGURES(in_folder(state, "windows.h5"), lines, .kind = "availability"), 0);
-	expect_text(caption_of(lines, "availability.gp"), "only whole time windows");
+	expect_text(caption_of(lines, "availability.gp"), "time windows with a reply (%)");
 	/* A higher rate without a value could be the highest. */
 	const double unknown[] = {100, 100, .010, 200, 199, .011, 400, 390, (double)NAN};
 	write_runs(in_folder(state, "unknown.h5"), "workload.arrivals.rate", kpis, 2, unknown, 3);
