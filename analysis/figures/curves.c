@@ -100,16 +100,19 @@ static void assign_keys(struct curves *curves)
 			*sum = fmax(*sum, 0) + digest(&curves->samples[i]);
 		}
 	}
-	const double *sets[] = {
-		curves->looks->values, curves->kpis[1] != NULL ? curves->kpis[1]->values : curves->looks->values};
-	layout_init(layout, job->frame, sets, 2, job_kept_keys(job) | (curves->x >= 0 ? UINT64_C(1) << curves->x : 0));
+	const double *sets[CURVES_KPIS] = {curves->looks->values};
+	size_t n_sets = 1;
+	for (; n_sets < CURVES_KPIS && curves->kpis[n_sets] != NULL; n_sets++) {
+		sets[n_sets] = curves->kpis[n_sets]->values;
+	}
+	layout_init(layout, job->frame, sets, n_sets, job_kept_keys(job) | (curves->x >= 0 ? UINT64_C(1) << curves->x : 0));
 	for (size_t row = 0; curves->left_out != NULL && row < job->frame->n_rows; row++) {
 		curves->n_left_out += curves->left_out[row];
 		layout->selected[row] &= !curves->left_out[row];
 	}
 	layout->pools = curves->pools;
 	layout->marks_all = curves->samples != NULL;
-	for (size_t k = 0; k < 2 && curves->kpis[k] != NULL && curves->samples == NULL; k++) {
+	for (size_t k = 0; k < CURVES_KPIS && curves->kpis[k] != NULL && curves->samples == NULL; k++) {
 		layout_hide_latencies(layout, curves->kpis[k]->column);
 	}
 	if (curves->x >= 0) {
@@ -158,7 +161,7 @@ bool curves_place(struct curves *curves, size_t n_rows, struct results_error *er
 {
 	struct layout *layout = &curves->layout;
 	assign_keys(curves);
-	for (size_t k = 0; k < 2 && curves->kpis[k] != NULL; k++) {
+	for (size_t k = 0; k < CURVES_KPIS && curves->kpis[k] != NULL; k++) {
 		layout_show(layout, curves->kpis[k]);
 	}
 	if (curves->samples != NULL) {

@@ -9,7 +9,8 @@
 #include "figure_job.h"
 #include "statistics/estimates.h"
 
-#define CURVES_VALUES 4
+#define CURVES_VALUES 5
+#define CURVES_KPIS 4
 #define CURVES_ROWS 7 /* of panels */
 
 /* One row of a table, of one run. */
@@ -58,10 +59,10 @@ struct curves {
 	const struct table_schema *schema; /* of curves_read */
 	struct sample *samples;            /* of a table; NULL if the figure only uses the table of runs */
 	size_t n;
-	int x;                     /* set it: the factor along x; -1: none */
-	size_t max_panels;         /* of a row */
-	struct shown_kpi *kpis[2]; /* set them: the KPIs whose means are the points, or none */
-	struct shown_kpi *theory;  /* of the first KPI */
+	int x;                               /* set it: the factor along x; -1: none */
+	size_t max_panels;                   /* of a row */
+	struct shown_kpi *kpis[CURVES_KPIS]; /* set them: the KPIs whose means are the points, or none */
+	struct shown_kpi *theory;            /* of the first KPI */
 	/* Runs that look the same in this figure have equal values, and runs that it cannot show have none. If it is NULL, curves_place
  * takes the first KPI, or makes it from the samples. */
 	struct shown_kpi *looks;

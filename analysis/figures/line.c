@@ -1,11 +1,28 @@
 /* line: one KPI against a swept key that is a number, a line for each group, the mean over replications and
- * its interval. */
+ * its interval. Without --kpi, the KPIs that the sweep is about get further rows. */
 #include "curves.h"
 #include "runs/study_keys.h"
+#include "sweep_subjects.h"
 
 #include <math.h>
+#include <string.h>
 
 #define LINELESS_FROM 7 /* values along x */
+
+/* Adds the KPIs that the sweep is about after the first one, and returns the number of rows. */
+static size_t add_subjects(const struct figure_job *job, const char *first)
+{
+	const char *subjects[SUBJECTS_MAX];
+	const size_t n_subjects = request_allows_more_panels(job->request) ? sweep_subjects(job->frame, subjects) : 0;
+	size_t n_rows = 1;
+	for (size_t i = 0; i < n_subjects && n_rows < CURVES_KPIS; i++) {
+		if (strcmp(subjects[i], first) != 0) {
+			job->curves->kpis[n_rows] = job_kpi(job, subjects[i]);
+			n_rows += job->curves->kpis[n_rows] != NULL;
+		}
+	}
+	return n_rows;
+}
 
 static enum figure_outcome draw_curves(struct curves *curves, unsigned logarithmic, struct results_error *error)
 {
@@ -31,7 +48,11 @@ static enum figure_outcome draw_curves(struct curves *curves, unsigned logarithm
 	curves_caption_add(curves, "%s", log_y && reach->low <= 0 ? " Values of 0 are not shown." : "");
 	double range = high - low, largest = fmax(fabs(low), fabs(high));
 	double room = (range > PLOT_EPSILON * largest ? range : largest) * .02;
-	struct curves_drawing drawing = {.title = curves->kpis[0]->quantity.name,
+	char title[CURVES_KPIS * LABEL_MAX] = "";
+	for (size_t row = 0; row < curves->n_rows; row++) {
+		list_append(title, sizeof(title), curves->kpis[row]->quantity.name, row, curves->n_rows);
+	}
+	struct curves_drawing drawing = {.title = title,
 		.style = "lines",
 		.cut = true,
 		.tics_at_points = curves_are_spaced(curves),
@@ -41,7 +62,17 @@ static enum figure_outcome draw_curves(struct curves *curves, unsigned logarithm
 			.x_whole = whole,
 			.log_x = log_x,
 			.log_y = log_y}}};
-	curves_along_y(curves, 0, &curves->kpis[0]->quantity, &drawing.panels[0]);
+	for (size_t row = 1; row < curves->n_rows; row++) {
+		drawing.panels[row] = drawing.panels[0];
+		drawing.panels[row].log_y = log_y && reach[row].low > 0;
+	}
+	for (size_t row = 0; row < curves->n_rows; row++) {
+		curves_along_y(curves, row, &curves->kpis[row]->quantity, &drawing.panels[row]);
+	}
+	if (curves->n_rows > 1) {
+		drawing.n_rows = curves->n_rows;
+		drawing.panel_pt = 100;
+	}
 	return curves_draw(curves, &drawing, NULL, error);
 }
 
@@ -84,7 +115,8 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		return draw_scatter(job, (size_t)curves->x, kpi, error);
 	}
 	theories_init(&curves->theories, job->frame, job->request->theory, kpi);
-	return curves_place(curves, 1, error) ? draw_curves(curves, job->request->logarithmic, error) : FIGURE_NOTHING;
+	return curves_place(curves, add_subjects(job, kpi), error) ? draw_curves(curves, job->request->logarithmic, error)
+															   : FIGURE_NOTHING;
 }
 
 const struct figure_kind figure_line = {

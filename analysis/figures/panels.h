@@ -75,8 +75,9 @@ struct panels {
 size_t default_panels(const struct frame *frame, const struct figures_request *request, struct panels *panels);
 /* How well a key suits the x axis. 0: it needs no place in a default figure. */
 size_t key_fitness(const struct frame *frame, const struct factor *factor);
-/* Splits some of the n default panels, which show the keys `placed`, by a further key. Returns their new number. */
-size_t split_panels(const struct frame *frame, uint64_t placed, size_t n, struct panels *panels);
+/* Splits some of the n default panels, which show the keys `placed`, by a further key. Returns their new number. The panels
+ * whose bits are set in `kept` do not make way for those of a split. */
+size_t split_panels(const struct frame *frame, uint64_t placed, size_t n, unsigned kept, struct panels *panels);
 /* Chooses the colour, dash and marker of each curve. */
 void panels_choose_looks(struct panels *panels);
 /* Makes room for a legend above each panel. If the legends are long or equal, all panels share one legend. */

@@ -63,16 +63,19 @@ static struct split find_split(const struct frame *frame, uint64_t placed, const
 
 /* The first split may take the panels of all later KPIs, and the others only those from the fourth. Some KPIs always stay,
  * since they are the user's own, or the price or the gain of a part. */
-static bool may_yield(const struct study_panel *stated, size_t i, bool to_first)
+static bool may_yield(const struct study_panel *stated, unsigned kept, size_t i, bool to_first)
 {
+	if ((kept >> i & 1) != 0) {
+		return false;
+	}
 	const char *kpi = stated[i].kpis.texts[0];
 	return (to_first || i + 1 >= PLAIN_PANELS) && strncmp(kpi, "own_", strlen("own_")) != 0 &&
 		!cell_is_one_of(kpi, "stalled|halted|changed_rate|disagreement|divergence|seats_of_attackers_mean");
 }
 
 /* All splits have the same number of parts, so that they fill whole rows. */
-static void plan_splits(
-	const struct frame *frame, uint64_t placed, const struct study_panel *stated, size_t n, struct split *splits)
+static void plan_splits(const struct frame *frame, uint64_t placed, const struct study_panel *stated, size_t n,
+	unsigned kept, struct split *splits)
 {
 	size_t n_panels = n, n_parts = 0;
 	for (size_t i = 0; i < n; i++) {
@@ -81,7 +84,7 @@ static void plan_splits(
 	for (size_t i = 0; i < n; i++) {
 		size_t n_max = STUDY_PANELS_MAX + 1 - n_panels;
 		for (size_t k = i + 1; k < n; k++) {
-			n_max += splits[k].n > 0 && may_yield(stated, k, n_parts == 0);
+			n_max += splits[k].n > 0 && may_yield(stated, kept, k, n_parts == 0);
 		}
 		const struct split split = find_split(frame, placed, stated[i].kpis.texts[0], n_max);
 		if (splits[i].n == 0 || split.n == 1 || (n_parts > 0 && split.n != n_parts)) {
@@ -91,7 +94,7 @@ static void plan_splits(
 		n_panels += split.n - 1;
 		for (size_t k = n - 1; n_panels > STUDY_PANELS_MAX; k--) {
 			assert(k > i);
-			if (splits[k].n > 0 && may_yield(stated, k, n_parts == 0)) {
+			if (splits[k].n > 0 && may_yield(stated, kept, k, n_parts == 0)) {
 				splits[k].n = 0;
 				n_panels--;
 			}
@@ -100,13 +103,13 @@ static void plan_splits(
 	}
 }
 
-size_t split_panels(const struct frame *frame, uint64_t placed, size_t n, struct panels *panels)
+size_t split_panels(const struct frame *frame, uint64_t placed, size_t n, unsigned kept, struct panels *panels)
 {
 	assert(n <= STUDY_PANELS_MAX);
 	struct study_panel whole[STUDY_PANELS_MAX];
 	struct split splits[STUDY_PANELS_MAX];
 	memcpy(whole, panels->stated, sizeof(whole));
-	plan_splits(frame, placed, whole, n, splits);
+	plan_splits(frame, placed, whole, n, kept, splits);
 	size_t n_panels = 0;
 	for (size_t i = 0; i < 2 * n; i++) { /* the split KPIs come first, so that each begins a row */
 		const struct split *split = &splits[i % n];

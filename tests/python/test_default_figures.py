@@ -1,0 +1,164 @@
+#!/usr/bin/env python3
+"""The figures that synod chooses show what a sweep is about, and do not rank protocols by the time of a crash."""
+import os
+import re
+import subprocess
+import zipfile
+from pathlib import Path
+
+import numpy
+from common import SMALL, Case, main
+
+import synod
+
+WINDOWS, SERVED, OUTAGE = "availability (%)", "time without overdue items (%)", "longest outage (s)"
+PARCELS = {"validators": 7, "protocol": "pbft", "workload": {"kind": "dimweight", "arrivals": "20 /s"},
+           "stop": {"items": 40}}
+
+
+def program(*words):
+    return subprocess.run([os.environ["SYNOD"], *map(os.fspath, words)], capture_output=True, text=True, check=True)
+
+
+def crash(at_s, timeouts_s=(1.1, 1.6), **keys):
+    """Two variants of PBFT, of which the first replaces its crashed leader sooner."""
+    protocols = [{"kind": "pbft", "view_timeout": f"{timeout_s} s"} for timeout_s in timeouts_s]
+    return synod.run({**SMALL, "stop": {"time": "6 s"},
+                      "faults": [{"kind": "crash", "nodes": [0], "from": f"{at_s} s"}],
+                      "workload": {"kind": "requests", "arrivals": {"kind": "regular", "rate": "20 /s"},
+                                   "client_timeout": "100 ms"}, **keys}, sweep={"protocol": protocols})
+
+
+def words(figure):
+    """The texts that the figure shows, with the lines of each label joined."""
+    return " ".join(" ".join(re.findall(r">([^<>]+)</(?:tspan|text)>", figure.svg)).split())
+
+
+def series(figure):
+    return [name for name in dict.fromkeys(figure.data["series"]) if name]
+
+
+def bars(figure, name):
+    return list(figure.data[figure.data["series"] == name]["mean"])
+
+
+class Availability(Case):
+    def test_the_order_is_that_of_the_outages_at_ten_times(self):
+        n_misleading = 0
+        for tenths in range(10):
+            with self.subTest(tenths):
+                result = crash(2 + tenths / 10)
+                figure = result.plot("availability")
+                self.assertIn("time with no wait over 1 s (%)", words(figure))
+                self.assertNotIn("windows", words(figure))
+                self.assertLess(*bars(figure, OUTAGE))
+                self.assertGreater(*bars(figure, SERVED))
+                self.assertEqual(series(figure), [WINDOWS, OUTAGE, SERVED])
+                numpy.testing.assert_allclose(bars(figure, WINDOWS), 100 * result.runs["availability"])
+                self.assertFalse(figure.data["x_name"].isna().any())
+                n_misleading += bars(figure, WINDOWS) == [100, 100]
+        self.assertGreater(n_misleading, 0)
+
+    def test_the_label_has_the_limit_of_the_scenario(self):
+        figure = crash(2, (.2, .4), kpi={"within": "250 ms"}).plot("availability")
+        self.assertIn("time with no wait over 250 ms (%)", words(figure))
+
+    def test_short_windows_are_drawn_and_named(self):
+        result = crash(2, series={"window": "100 ms"})
+        self.assertEqual(series(result.plot("availability")), [WINDOWS, OUTAGE])
+        for figure in result.plot("availability"), result.plot("box", kpi="availability"):
+            self.assertIn("0.1 s windows with a reply (%)", words(figure))
+            self.assertIn("Availability counts the 0.1 s windows", words(figure))
+            self.assertEqual(series(figure)[0], WINDOWS)
+        self.assertIn("uptime (%)", words(result.plot("availability", names={"availability": "uptime"})))
+
+    def test_long_outages_are_not_reversed_either(self):
+        """An outage from 1.99 to 13.05 s empties 11 windows, and a longer one from 2.3 to 13.6 s only 10."""
+        faults = [[{"kind": "crash", "nodes": [0, 1], "from": begin, "until": end}]
+                  for begin, end in [("1.99 s", "13.05 s"), ("2.3 s", "13.6 s")]]
+        result = synod.run({**SMALL, "protocol": "central", "stop": {"time": "40 s"},
+                            "workload": {"kind": "requests", "arrivals": {"kind": "regular", "rate": "20 /s"},
+                                         "client_timeout": "100 ms"}}, sweep={"faults": faults})
+        figure = result.plot("availability")
+        self.assertLess(*bars(figure, OUTAGE))
+        self.assertLess(*bars(figure, WINDOWS))
+        self.assertGreater(*bars(figure, SERVED))
+
+
+class Subjects(Case):
+    def expect(self, result, kinds, *labels):
+        for kind in kinds:
+            figure = result.plot(kind)
+            for label in labels:
+                self.assertIn(label, words(figure), kind)
+                self.assertTrue(any(name.startswith(label) for name in series(figure)), (kind, label))
+
+    def test_a_size_shows_the_traffic(self):
+        result = synod.run({**PARCELS, "attacks": [{"kind": "random", "count": 2}]},
+                           sweep={"node.signature_size": ["32 B", "1 kB", "8 kB"], "aggregator": ["mean", "median"],
+                                  "protocol": ["raft", "pbft"]})
+        self.expect(result, ["panels", "line"], "traffic per item")
+        self.assertEqual(series(result.plot("line"))[0], "corrupted decisions (%)")
+        for option in {"kpi": "corruption_rate"}, {"ylabel": "errors"}, {"height": "6 cm"}, {"yrange": (0, 100)}:
+            self.assertEqual(series(result.plot("line", **option)), ["corrupted decisions (%)"])
+
+    def test_an_overload_shows_the_throughput(self):
+        result = synod.run({**PARCELS, "validators": 4, "node": {"like": "board", "verify": "5 ms"},
+                            "stop": {"time": "2 s"}, "attacks": [{"kind": "random", "count": 1}]},
+                           sweep={"workload.arrivals.rate": [10, 20, 1000], "aggregator": ["mean", "median"],
+                                  "protocol": ["none", "pbft"]})
+        self.assertTrue(result.runs["overloaded"].any())
+        for kind in "panels", "line":
+            self.assertIn("throughput", " ".join(series(result.plot(kind))), kind)
+
+    def test_a_threshold_shows_both_error_rates(self):
+        result = synod.run({**PARCELS, "scorer": "mad", "attacks": [{"kind": "inflation", "share": .3, "count": 2}],
+                            "aggregator": "mean"},
+                           sweep={"scorer.threshold": [.05, .4, .8], "protocol": ["raft", "pbft"]})
+        self.expect(result, ["panels", "line"], "bad predictions accepted", "honest predictions rejected")
+
+    def test_a_backdoor_shows_its_success(self):
+        result = synod.run({"validators": 5, "protocol": "central", "workload": {"kind": "fltrain", "quorum": "n"},
+                            "stop": {"items": 4}, "attacks": [{"kind": "backdoor", "count": 1}]},
+                           sweep={"aggregator": ["mean", "median"], "attacks.0.scale": [1, 4, 8]})
+        self.expect(result, ["panels", "line", "heat"], "accuracy", "success of the backdoor")
+        cells = result.plot("heat").data
+        numpy.testing.assert_allclose(cells[cells["series"] == "success of the backdoor (%)"]["worst mean"],
+                                      100 * result.runs["backdoor_success"], atol=1e-6)
+
+    def test_an_attack_on_predictions_shows_the_error_over_time(self):
+        study = {**PARCELS, "aggregator": "mean", "record": ["series"], "stop": {"time": "4 s"}}
+        usual = series(synod.run(study).plot("series"))
+        attack = {"kind": "inflation", "count": 2, "on_for": 20, "off_for": 20}
+        figure = synod.run(study, attacks=[attack]).plot("series")
+        self.assertEqual(series(figure), [*usual, "mean absolute error (kg)"])
+
+
+class Folders(Case):
+    def test_plot_lists_the_figures_of_another_result(self):
+        first, second = crash(2), synod.run(SMALL)
+        self.assertEqual(program("plot", first, "--format=svg").stderr, "")
+        self.assertEqual(program("plot", first, "--format=svg").stderr, "")
+        said = program("plot", second, "--format=svg").stderr
+        self.assertRegex(said, "figures also contains figures of another result: availability, ")
+        self.assertNotIn("cost", said)  # it was replaced
+        self.assertEqual(program("plot", second, "-o", "figures/one.svg").stderr, "")
+
+    def test_an_archive_of_this_version_needs_all_series(self):
+        result = crash(2)
+        program("plot", result, "--format=svg")
+        packed = subprocess.run([os.environ["SYNOD"], "pack", result, "--figures", "figures", "-o", "a.zip"],
+                                capture_output=True, text=True)
+        if "libarchive" in packed.stderr:
+            self.skipTest("there is no libarchive")
+        self.assertIn("figure availability: reproduced", program("verify", "a.zip").stdout)
+        with zipfile.ZipFile("a.zip") as whole, zipfile.ZipFile("b.zip", "w") as cut:
+            for name in whole.namelist():
+                text = whole.read(name)
+                cut.writestr(name, text.rpartition(b"\n\n#")[0] if Path(name).name == "availability.dat" else text)
+        with self.assertRaises(subprocess.CalledProcessError) as refusal:
+            program("verify", "b.zip")
+        self.assertIn("figure availability: its data are not those of the result", refusal.exception.stdout)
+
+
+main()
