@@ -10,6 +10,9 @@
  * out the received messages that wait for the processor. */
 sim_time node_sending_ns(const struct node *node);
 
+/* The time until the interface has received all messages that wait for it; 0 if bandwidth is unlimited. */
+sim_time node_receiving_ns(const struct node *node);
+
 #pragma GCC visibility pop
 
 #endif

@@ -1,0 +1,89 @@
+/* An overloaded Raft keeps its leader, and commits as much as the leader's link can carry. */
+#include "study.h"
+
+#include "sim/random.h"
+
+#include <math.h>
+
+struct overload {
+	unsigned n_validators;
+	double mbit_per_s, size_bytes, delay_ms;
+	double load; /* arrivals, as a multiple of the capacity */
+	double seconds;
+	char protocol[160];
+};
+
+/* The leader sends each request to every follower. Each copy has a header of 64 bytes. */
+static double capacity_per_s(const struct overload *overload)
+{
+	return overload->mbit_per_s * 1e6 / 8 / (overload->size_bytes + 64) / (overload->n_validators - 1);
+}
+
+/* The leader receives each request once, so its inbound link carries n - 1 times the capacity. Beyond this load, the followers'
+ * answers queue behind requests, and are slowed down in the same proportion. */
+static double expected_per_s(const struct overload *overload)
+{
+	return capacity_per_s(overload) * fmin(1, (overload->n_validators - 1) / overload->load);
+}
+
+static void check_overload(const struct overload *overload)
+{
+	char text[512];
+	snprintf(text, sizeof(text),
+		"validators: %u\nprotocol: %s\nnetwork: {latency: %.0f ms, bandwidth: %.0f Mbit/s}\n"
+		"workload: {kind: requests, size: %.0f B, arrivals: {kind: regular, rate: %f /s}}\nstop: {time: %f s}\n",
+		overload->n_validators, overload->protocol, overload->delay_ms, overload->mbit_per_s, overload->size_bytes,
+		overload->load * capacity_per_s(overload), overload->seconds);
+	struct outcome *outcome = run_text("%s", text);
+	const double fraction = kpi(outcome, "throughput_per_s") / expected_per_s(overload);
+	const double n_changes = kpi(outcome, "leader_changes");
+	outcome_close(outcome);
+	if (n_changes != 0 || fraction < .85 || fraction > 1.1) {
+		fail_msg("%g leader changes, and %.2f times the expected throughput:\n%s", n_changes, fraction, text);
+	}
+}
+
+TEST(drawn_overloads_with_explicit_timers)
+{
+	struct random_stream stream = random_stream_make(1, RANDOM_ARRIVALS, 0);
+	for (int i = 0; i < 30; i++) {
+		struct overload overload = {0};
+		overload.n_validators = 3 + 2 * (unsigned)random_below(&stream, 3);
+		overload.mbit_per_s = round(random_uniform(&stream, 5, 50));
+		overload.delay_ms = round(random_uniform(&stream, 1, 20));
+		overload.load = random_uniform(&stream, 1.2, 3);
+		const double timeout_s = random_uniform(&stream, .3, 2);
+		/* The copies of one request occupy the link for 1 to 20 % of the timeout. */
+		const double request_s = timeout_s * random_uniform(&stream, .01, .2);
+		overload.size_bytes = fmin(1e6, round(request_s * overload.mbit_per_s * 1e6 / 8 / (overload.n_validators - 1)));
+		overload.seconds = 60 * timeout_s;
+		snprintf(overload.protocol, sizeof(overload.protocol),
+			"{kind: raft, heartbeat: %.3f s, election_timeout: [%.3f s, %.3f s]}", timeout_s / 10, timeout_s,
+			2 * timeout_s);
+		check_overload(&overload);
+	}
+}
+
+/* The automatic timeout allows for batches of 4 MiB, but a full batch of these requests has 100 MB. */
+TEST(large_requests_with_automatic_timers)
+{
+	check_overload(&(struct overload){.n_validators = 5,
+		.mbit_per_s = 200,
+		.size_bytes = 250000,
+		.delay_ms = 5,
+		.load = 3,
+		.seconds = 240,
+		.protocol = "raft"});
+}
+
+/* The followers have lost nothing, so the leader must not spend its link on sending their entries again. */
+TEST(answers_behind_requests_are_not_taken_for_losses)
+{
+	check_overload(&(struct overload){.n_validators = 3,
+		.mbit_per_s = 20,
+		.size_bytes = 2000,
+		.delay_ms = 10,
+		.load = 3,
+		.seconds = 100,
+		.protocol = "raft"});
+}
