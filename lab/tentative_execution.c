@@ -103,15 +103,32 @@ static void execute_committed(struct lab *lab, struct node *node)
 	}
 }
 
+/* Whether the replica replies again when a batch that it has executed speculatively becomes final. Clients count only
+ * tentative replies of the same view together. A validator usually speculates in the view after the block's own, so a reply
+ * from any other view may never be part of a quorum. A mempool sends its own replies to every confirmed batch. */
+static bool must_reply_again(const struct lab *lab, const struct tentative *batch)
+{
+	if (!lab->protocol->speculates || lab->replicas->answers_elsewhere) {
+		return false;
+	}
+	return batch->reply_view != batch->view + 1 && !has_rules_of(lab->scenario->rules, RELEASE(1, 8));
+}
+
 void replica_confirm(struct node *node, uint64_t instance)
 {
 	struct lab *lab = lab_of(node);
 	struct tentative_log *log = replica_of(lab, node->id)->tentative;
 	assert(log != NULL && log->n > 0 && log->batches[log->first].instance == instance);
+	const struct tentative confirmed = log->batches[log->first];
 	execute_committed(lab, node);
 	log->first++;
 	log->n--;
 	undo_log_compact(lab, log);
+	if (must_reply_again(lab, &confirmed)) {
+		for (uint32_t i = 0; i < confirmed.batch->n; i++) {
+			replica_reply(node, confirmed.batch->transactions[i], confirmed.view);
+		}
+	}
 	if (lab->ending.phase == PHASE_DRAINING) {
 		check_completion(lab);
 	}

@@ -82,6 +82,36 @@ TEST(answers_of_two_views)
 	outcome_close(outcome);
 }
 
+/* The attacker shows a certificate to only some validators, so they speculate on one block in different views. The clients
+ * never retransmit, and must still get every answer: after at most one timeout of 1 s and twelve delays. */
+TEST(late_speculation_is_answered_again)
+{
+	for (int seed = 1; seed <= 3; seed++) {
+		assert_run(
+			run_text("seed: %d\nvalidators: 4\nprotocol: {kind: monadbft, view_timeout: 1 s}\nstop: {arrivals: 3 s}\n"
+					 "network: {latency: {kind: uniform, min: 5 ms, max: 15 ms}}\n"
+					 "workload: {kind: requests, clients: 2, arrivals: 100 /s, client_timeout: off}\n"
+					 "attacks: [{kind: bend-certificate, nodes: [3], how: split, groups: [[1], [0, 2, 3]]}]\n",
+				seed),
+			"completed", "latency_max_s < 1.18");
+	}
+}
+
+/* With voting power, the final reply must also count together with the speculative replies of the next view. The replies of
+ * one validator are lost, so the client needs all three others. */
+TEST(final_and_speculative_replies_add_up_their_power)
+{
+	for (int mute = 0; mute < 4; mute++) {
+		assert_run(run_text("seed: 3\nvalidators: 4\nprotocol: {kind: monadbft, power: [10, 10, 10, 11]}\n"
+							"network: {latency: {kind: uniform, min: 5 ms, max: 15 ms}}\nstop: {arrivals: 3 s}\n"
+							"workload: {kind: requests, clients: 2, arrivals: 100 /s, client_timeout: off}\n"
+							"attacks: [{kind: bend-certificate, nodes: [2], how: split, groups: [[1], [0, 2, 3]]}]\n"
+							"faults: [{kind: rule, message: reply, from_nodes: [%d], action: drop}]\n",
+					   mute),
+			"completed", "decided > 250");
+	}
+}
+
 /* One leader that is silent for one view, or makes as if it had heard nothing of the one before: how many blocks that a
  * quorum has voted for are left out, and how many views are given up. (scenarios/tail-forks.yaml) */
 TEST(tail_forks)
