@@ -13,6 +13,8 @@ test('guides/gossip', find_program('guide.py'), args: where + files('gossip.md')
   depends: synod)
 test('guides/benchmarks', find_program('test_benchmarks.py'), args: [meson.project_source_root(), synod], suite: 'guides',
   timeout: 120)
+test('guides/real_systems', find_program('test_real_systems.py'), args: [meson.project_source_root(), synod],
+  suite: 'guides', timeout: 120)
 # The manual as a whole: links, figures, and the pages that are generated.
 test('guides/pages', find_program('test_pages.py'), args: meson.project_source_root(), suite: 'guides')
 test('guides/schema', find_program('test_schema.py'), args: [meson.project_source_root(), synod], suite: 'guides',
