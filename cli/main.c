@@ -391,6 +391,8 @@ int main(int argc, char **argv)
 								  * undefined */
 	/* Ignores the signal for exceeding `ulimit -f`, so that writing returns an error, as for a full disk. */
 	signal(SIGXFSZ, SIG_IGN);
+	/* A caller that ignores SIGCHLD passes this on, and the system would then discard the exit status of each child. */
+	signal(SIGCHLD, SIG_DFL);
 	if (argc < 2) {
 		print_welcome(argv[0]);
 		return EXIT_USAGE;

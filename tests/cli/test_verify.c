@@ -91,6 +91,18 @@ TEST(an_archive_passes_its_options_on)
 	expect("cat said", 0, "the chosen runs; nothing else in the archive\", \"passed\": true}\n");
 }
 
+#define IGNORING_CHILDREN \
+	"python3 -c 'import os, signal, sys; signal.signal(signal.SIGCHLD, signal.SIG_IGN); os.execv(sys.argv[1], sys.argv[1:])' "
+
+TEST(a_caller_may_ignore_the_ends_of_child_processes)
+{
+	run_and_change("", "12");
+	expect("$SYNOD run s.yaml -q --force --set workload.quorum=3 -o new.h5", 0, NULL);
+	expect(IGNORING_CHILDREN "$SYNOD diff r.h5 new.h5 --first --json", 1, "\"found_in\": \"trace\"");
+	expect(IGNORING_CHILDREN "$SYNOD plot r.h5 --kind box -o box.svg && test -s box.svg", 0, NULL);
+	expect("$SYNOD pack r.h5 --force && " IGNORING_CHILDREN "$SYNOD verify r.zip", 0, "r.h5: reproduced");
+}
+
 TEST(stats_does_not_call_a_missing_comparison_identical)
 {
 	write_file("errors.yaml",
