@@ -201,6 +201,22 @@ TEST(figures_are_drawn_again)
 	nothing_is_left();
 }
 
+TEST(the_readme_lists_each_file_once)
+{
+	need_archives();
+	write_file(
+		"author/once.yaml", "protocol: raft\nworkload: requests\nstop: {items: 5}\nsweep: {validators: [3, 5, 7]}\n");
+	write_file("author/words.txt", "validators = servers\n");
+	write_file("author/extra.txt", "a remark\n");
+	expect("cd author && $SYNOD run once.yaml -q -o once.h5 && for kind in box line; do "
+		   "$SYNOD plot once.h5 --kind $kind --names words.txt -o once/$kind.svg || exit 1; done && "
+		   "$SYNOD pack once.h5 --figures once --add extra.txt --add extra.txt --add words.txt -o ../reviewer/once.zip",
+		0, NULL);
+	expect(
+		"cd reviewer && python3 -m zipfile -e once.zip . && echo files: $(grep -o '^ *[a-z]*[.]txt' once/README.txt) end",
+		0, "files: words.txt extra.txt end\n");
+}
+
 /* Edits the data of the figure in old.zip with awk, as another version or a forger would have written them. */
 static void expect_figure(const char *edit, const char *wanted)
 {
