@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "tables/column_types.h"
+#include "tables/common_unit.h"
 
 #include <assert.h>
 #include <math.h>
@@ -161,8 +162,9 @@ static void print_content(const struct csv_table *table, size_t column, const st
 		const struct column_profile profile = profile_of(table, column, use);
 		fputs("number", out);
 		if (profile.low <= profile.high) {
-			fprintf(out, " from %.7g to %.7g%s%s", profile.low, profile.high, *typed.unit_text != '\0' ? " " : "",
-				excerpt(typed.unit_text).text);
+			const char *unit = column_unit_may_be_label(&typed) ? "" : typed.unit_text;
+			fprintf(
+				out, " from %.7g to %.7g%s%s", profile.low, profile.high, *unit != '\0' ? " " : "", excerpt(unit).text);
 		}
 		n_missing = table->n_rows - profile.n_values;
 	} else {

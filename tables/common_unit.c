@@ -1,6 +1,11 @@
 #include "tables/common_unit.h"
 
+#include "notation.h"
+#include "tables/known_words.h"
+
 #include <assert.h>
+#include <stdio.h>
+#include <string.h>
 
 /* `sensor_g` and `sensor_t` may be names. Endings are units if all columns have units that agree, and one is longer. */
 static bool words_count(const struct table_column *columns, size_t n)
@@ -61,4 +66,59 @@ const struct heading_unit *column_sure_unit(const struct csv_table *table, size_
 	const struct table_column typed = table_column(table, column);
 	const bool known = typed.unit_origin == UNIT_FROM_BRACKETS && typed.unit->dimension != UNIT_OTHER;
 	return known || typed.unit_origin >= UNIT_FROM_CELLS ? typed.unit : NULL;
+}
+
+static bool is_word_of_unit(const char *word)
+{
+	return unit_spelled(word) != NULL || is_currency(word) || strstr(word, "°") != NULL ||
+		cell_is_one_of(word, "‰|Ω|" WORDS_MEASURE "|" WORDS_OTHER_UNIT "|" WORDS_BRACKETED_UNIT);
+}
+
+bool column_unit_may_be_label(const struct table_column *column)
+{
+	if (column->unit_origin != UNIT_FROM_BRACKETS || column->unit->dimension != UNIT_OTHER) {
+		return false;
+	}
+	/* One known word is enough for a compound unit, such as `EUR/MWh` or `1000 USD`. */
+	static const char between[] = " /*^";
+	for (const char *at = column->unit_text; *at != '\0'; at += strspn(at, between)) {
+		char word[32];
+		const size_t n = strcspn(at, between);
+		snprintf(word, sizeof(word), "%.*s", (int)n, at);
+		if (is_word_of_unit(word)) {
+			return false;
+		}
+		at += n;
+	}
+	return true;
+}
+
+/* Beside `truth (m)`, the word in `radar (metrs)` is meant as a unit, and so is one that the truth has too. */
+static bool resembles_unit_of(const struct table_column *source, const struct table_column *truth)
+{
+	if (truth == NULL || truth->unit == NULL) {
+		return false;
+	}
+	char word[32];
+	const struct heading heading = heading_read(source->written);
+	return units_agree(source->unit, truth->unit) || heading_has_unknown_unit(&heading, truth->unit->dimension, word);
+}
+
+void sources_drop_labels(struct table_column *sources, size_t n, const struct table_column *truth)
+{
+	bool are_all_alike = true;
+	for (size_t i = 0; i < n; i++) {
+		const bool has_unit = sources[i].unit_origin > UNIT_FROM_WORD;
+		if (has_unit && sources[i].unit->dimension != UNIT_OTHER) {
+			return; /* the user must hear that the other words prevent a conversion */
+		}
+		are_all_alike = are_all_alike && has_unit && units_agree(sources[i].unit, sources[0].unit);
+	}
+	for (size_t i = 0; i < n && !are_all_alike; i++) {
+		if (column_unit_may_be_label(&sources[i]) && !resembles_unit_of(&sources[i], truth)) {
+			sources[i].unit = NULL;
+			sources[i].unit_text = "";
+			sources[i].unit_origin = UNIT_FROM_NOWHERE;
+		}
+	}
 }

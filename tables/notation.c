@@ -58,6 +58,11 @@ static size_t currency_at(const char *text)
 	return n == 3 && cell_is_one_of(code, WORDS_CURRENCY) ? n : 0;
 }
 
+bool is_currency(const char *text)
+{
+	return *text != '\0' && currency_at(text) == strlen(text);
+}
+
 static const char *read_sign(const char *text, struct written_number *out)
 {
 	const size_t n_minus = csv_is_minus(text) ? strlen("\xe2\x88\x92") : begins_with(text, "-");

@@ -18,6 +18,9 @@ struct written_number {
 /* False if the text is no single number. `unit` may stand before the number, like a currency; NULL: none. */
 bool number_split(const char *text, const char *unit, struct written_number *out);
 
+/* Is the whole text a currency, such as `$`, `US$`, `€` or `CHF`? */
+bool is_currency(const char *text);
+
 /* False if the numeral does not have these marks in their places. */
 bool number_value(const struct written_number *number, struct number_marks marks, double *out);
 /* The same number as a text with all its digits, such as -1234.50. */

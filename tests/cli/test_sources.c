@@ -36,6 +36,38 @@ TEST(files_of_values_go_by_name)
 	expect("$SYNOD check s.yaml --set node.send=v.csv", 0, "[1 ms, 2 ms, 3 ms]");
 }
 
+/* Expects this heading above the mean absolute error, and no note about units. */
+static void expect_unit(const char *header, const char *heading)
+{
+	char table[200];
+	snprintf(table, sizeof(table), "%s\n10,10,12,15\n20,20,22,25\n", header);
+	begin(table);
+	expect("$SYNOD run s.yaml -q --force -o u.h5 2>notes >log && ! grep 'compared as they are' notes log", 0, NULL);
+	expect(
+		"$SYNOD plot u.h5 --kind box --kpi mae -o u.svg >log && grep -o 'mean absolute error[^<]*' u.svg | sed 's/$/;/'",
+		0, heading);
+}
+
+TEST(the_name_of_a_model_is_no_unit)
+{
+	expect_unit("truth,Lasso,GP (Matern),kNN", "mean absolute error;");
+	expect_unit("truth,GP (Matern),GP (periodic),kNN (k=5)", "mean absolute error;");
+	expect_unit("truth (kg),Lasso,GP (Matern),kNN", "mean absolute error (kg);");
+	expect_unit("truth,GP (Matern),ask (USD),kNN", "mean absolute error (USD);");
+	expect("$SYNOD check s.yaml | grep Matern | grep -c 'from 10 to 20$'", 0, "1\n");
+}
+
+TEST(a_real_unit_needs_only_one_source)
+{
+	expect_unit("truth,a,b (€),c", "mean absolute error (€);");
+	expect_unit("truth,a,b (EUR/MWh),c", "mean absolute error (EUR/MWh);");
+	expect_unit("truth,a,b (dB),c", "mean absolute error (dB);");
+	expect_unit("truth,a (sheep),b (sheep),c (sheep)", "mean absolute error (sheep);");
+	expect_unit("truth (sheep),a,b (sheep),c", "mean absolute error (sheep);");
+	begin("truth (m),a,b (metrs),c\n10,10,12,15\n20,20,22,25\n");
+	expect(RUN, 0, "`b (metrs)` has metrs");
+}
+
 TEST(maps_of_values_go_by_name)
 {
 	begin(THREE);

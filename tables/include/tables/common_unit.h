@@ -23,4 +23,10 @@ const struct heading_unit *common_unit_from(const struct common_unit *common, co
 /* The column's unit, unless it may also be a label or a part of the name; otherwise NULL. */
 const struct heading_unit *column_sure_unit(const struct csv_table *table, size_t column);
 
+/* Is the column's supposed unit an unknown word in brackets, as in `SVR (RBF)`? Currencies and signs such as `‰` are units. */
+bool column_unit_may_be_label(const struct table_column *column);
+
+/* Removes the supposed units that only belong to the names of sources, as in `Ridge,SVR (RBF),MLP`. `truth` may be NULL. */
+void sources_drop_labels(struct table_column *sources, size_t n, const struct table_column *truth);
+
 #endif

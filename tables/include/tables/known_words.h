@@ -46,6 +46,11 @@
 	WORDS_PREFIX \
 	"|mili|mikro|pico|centi|kilo|mega|giga|d|wk|week|month|yr|year|sek|msek|usek|seg|mseg|stunde|minuten|hz|khz|mhz|ghz|" \
 	"stone|st|ton|grain|carat|furlong|um|nm|zoll|pfund|bit|tb|tib|tbit|tbp|baud|мс|мкс|нс|сек|с"
+/* Further units of measurements and prices, which are never converted. In brackets, they are not taken for a part of a name. */
+#define WORDS_MEASURE \
+	"db|dba|dbm|lux|lx|psi|atm|mmhg|ph|ntu|psu|bpm|rpm|ma|amp|mah|gw|gwh|kv|kva|kj|mj|kcal|mol|mmol|rad|deg|degrees|knots|" \
+	"ha|m2|km2|gal|aqi|bp|points|units|count|cents|dollars|euros|usdt|usdc|gwei|wei|sats|" \
+	"nzd|hkd|sgd|krw|mxn|zar|rub|try|czk|huf|rmb"
 #define PARTS_OF_UNIT "sekund|segund|secund|µ|μ|秒"
 /* Words in brackets that are no units, although they resemble one. */
 #define WORDS_NO_UNIT WORDS_STATISTIC "|up|dns|tls|net|new"
