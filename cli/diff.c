@@ -80,7 +80,7 @@ const struct command command_diff = {
 		"  synod diff old.h5 new.h5\n"
 		"      The first lines name the possible causes as `A -> B`: versions, input files, and the settings that the "
 		"scenarios state differently. Other settings follow after `also`, and `(not stated)` marks a default or an automatic value. "
-		"The table has each KPI's means at the point where they differ most.\n"
+		"In a sweep, each row of the table describes only the point where that KPI changes most.\n"
 		"  synod diff old/a.h5 b.h5 --first\n"
 		"      The folder old/ has the scripts and data of a.h5, as in its unpacked archive.\n"
 		"  synod diff sweep.h5 part.h5 --common && echo reproduced\n"

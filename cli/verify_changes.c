@@ -313,8 +313,10 @@ static enum kpi_rank rank_of(const struct diff *diff, const struct diff_kpi *kpi
 
 enum { CELL_RUNS, CELL_A, CELL_B, CELL_CHANGE, CELLS };
 
+#define CELL_BYTES 64
+
 struct kpi_row {
-	char cells[CELLS][NUMBER_BYTES];
+	char cells[CELLS][CELL_BYTES];
 	const struct diff_point *point;
 };
 
@@ -329,19 +331,44 @@ static void write_mean(char text[NUMBER_BYTES], double value, int digits)
 	}
 }
 
-/* The two means get as many digits as they need to look different. */
-static struct kpi_row row_of(const struct diff_kpi *kpi)
+/* Counts the common runs of the point that have not failed in either file. */
+static size_t count_compared(const struct diff *diff, const struct diff_point *point)
+{
+	size_t n = 0;
+	for (size_t i = point->first_pair; i < point->first_pair + point->n_pairs; i++) {
+		n += diff->pairs[i].has_kpis;
+	}
+	return n;
+}
+
+/* A mean leaves out the runs in which the KPI is undefined, so its cell then says how many runs remain. */
+static void add_runs_of_mean(char cell[CELL_BYTES], const struct diff *diff, const struct diff_kpi *kpi,
+	const struct diff_point *point, size_t side)
+{
+	size_t n = 0;
+	for (size_t i = point->first_pair; i < point->first_pair + point->n_pairs; i++) {
+		n += !isnan(diff_value(diff, kpi, i, side));
+	}
+	if (n > 0 && n < count_compared(diff, point)) {
+		snprintf(cell + strlen(cell), CELL_BYTES - strlen(cell), " (%zu run%s)", n, n == 1 ? "" : "s");
+	}
+}
+
+/* All cells describe the runs of one point. The two means get as many digits as they need to look different. */
+static struct kpi_row row_of(const struct diff *diff, const struct diff_kpi *kpi)
 {
 	const struct diff_mean *mean = changes_main_mean(kpi);
 	const double a = mean->values[0], b = mean->values[1];
 	struct kpi_row row = {.point = mean->point};
-	snprintf(row.cells[CELL_RUNS], NUMBER_BYTES, "%zu", kpi->n_runs);
+	snprintf(row.cells[CELL_RUNS], CELL_BYTES, "%zu of %zu", mean->n_differing, count_compared(diff, mean->point));
 	const int digits_max = a == b ? DIGITS_LEAST : DIGITS_ALL;
 	for (int digits = DIGITS_LEAST; digits <= digits_max && strcmp(row.cells[CELL_A], row.cells[CELL_B]) == 0;
 		 digits++) {
 		write_mean(row.cells[CELL_A], a, digits);
 		write_mean(row.cells[CELL_B], b, digits);
 	}
+	add_runs_of_mean(row.cells[CELL_A], diff, kpi, mean->point, 0);
+	add_runs_of_mean(row.cells[CELL_B], diff, kpi, mean->point, 1);
 	if (a == 0 || !isfinite(a - b)) {
 		return row;
 	}
@@ -353,10 +380,27 @@ static struct kpi_row row_of(const struct diff_kpi *kpi)
 	return row;
 }
 
+static bool is_sweep(const struct diff_side *side)
+{
+	return side->first_swept < side->verdict;
+}
+
+/* Says which runs a row describes, in agreement with changes_main_mean. */
+static void print_table_heading(const struct changes *changes)
+{
+	if (!is_sweep(&changes->diff.sides[0])) {
+		puts("Each row describes the runs that both files have:");
+	} else if (changes->chance.n_tests > 0) {
+		puts("Each row describes only one point of the sweep, where the KPI's change is most significant:");
+	} else {
+		puts("Each row describes only one point of the sweep, where the KPI's relative change is largest:");
+	}
+}
+
 /* The first row has the headings. */
 static void print_rows(const struct diff_side *side, const char *const *names, const struct kpi_row *rows, size_t n)
 {
-	const bool has_sweep = side->first_swept < side->verdict;
+	const bool has_sweep = is_sweep(side);
 	int name_width = 0, widths[CELLS] = {0};
 	for (size_t i = 0; i < n; i++) {
 		name_width = (int)fmax(name_width, (double)strlen(names[i]));
@@ -370,7 +414,7 @@ static void print_rows(const struct diff_side *side, const char *const *names, c
 			printf("  %*s", widths[k], rows[i].cells[k]);
 		}
 		if (has_sweep && rows[i].point == NULL) {
-			fputs("  most at", stdout);
+			fputs("  point", stdout);
 		} else if (has_sweep) {
 			fputs("  ", stdout);
 			diff_print_point(side, rows[i].point, stdout);
@@ -383,7 +427,7 @@ static void print_kpi_table(const struct changes *changes)
 {
 	const struct diff *diff = &changes->diff;
 	const char **names = memory_zeroed(1 + diff->n_kpis, sizeof(*names));
-	struct kpi_row rows[1 + KPIS_SHOWN] = {{{"runs", "mean in A", "mean in B", "change"}}};
+	struct kpi_row rows[1 + KPIS_SHOWN] = {{{"runs that differ", "mean in A", "mean in B", "change"}}};
 	size_t n = 1, n_rows = 1;
 	names[0] = "KPI";
 	for (enum kpi_rank rank = 0; rank < RANKS; rank++) {
@@ -395,11 +439,12 @@ static void print_kpi_table(const struct changes *changes)
 			}
 			names[n++] = kpi->name;
 			if (n_rows <= KPIS_SHOWN) {
-				rows[n_rows++] = row_of(kpi);
+				rows[n_rows++] = row_of(diff, kpi);
 			}
 		}
 	}
 	if (n_rows > 1) {
+		print_table_heading(changes);
 		print_rows(&diff->sides[0], names, rows, n_rows);
 	}
 	print_also(names + n_rows, n - n_rows);

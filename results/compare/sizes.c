@@ -82,7 +82,7 @@ static struct diff_kpi measure(struct diff *diff, const struct column_pair *colu
 		if (kpi.n_runs > n_before) {
 			assert(kpi.n_means < diff->n_partners);
 			kpi.means[kpi.n_means++] = (struct diff_mean){
-				point, {mean_at(diff, &kpi, point, 0), mean_at(diff, &kpi, point, 1)}, NAN};
+				point, {mean_at(diff, &kpi, point, 0), mean_at(diff, &kpi, point, 1)}, NAN, kpi.n_runs - n_before};
 		}
 	}
 	return kpi;

@@ -37,11 +37,29 @@ TEST(the_changed_claim_is_named)
 	run_and_change("", "62");
 	expect("$SYNOD verify r.h5 -q >said", 1, NULL);
 	expect("head -n 2 said", 0, "t.csv has changed.\n6 of 6 common runs differ.\n");
-	expect("sed -n 4p said | tr -s ' '", 0, "mae 3 0 5 aggregator=mean\n");
+	expect("sed -n 5p said | tr -s ' '", 0, "mae 3 of 3 0 5 aggregator=mean\n");
 	expect("cat said", 0,
 		"\nA claim changes from supported to contradicted: The mean is exact.\nfirst in `runs`: run 3, mae: ");
 	expect("cat said", 0, "\nfirst in `decisions`: run 0, row 0, ");
 	expect("cat said", 0, "r.h5: not reproduced, since a number differs\nRestore t.csv");
+}
+
+/* If the outlier falls from 10 to 7, the first mean falls from 9.6 to 9, and the first median from 10 to 9. Both points
+ * change: the mean's error rises from 0.2 to 0.5, and the median's from 0 to 0.5. */
+TEST(a_row_counts_only_the_runs_of_its_point)
+{
+	write_readings("10");
+	expect("$SYNOD run s.yaml -q --force -o r.h5", 0, NULL);
+	write_readings("7");
+	expect("$SYNOD run s.yaml -q --force -o new.h5", 0, NULL);
+	const char *table = "6 of 6 common runs differ.\n"
+						"Each row describes only one point of the sweep, where the KPI's relative change is largest:\n"
+						"KPI runs that differ mean in A mean in B change point\n"
+						"mae 3 of 3 0 0.5 aggregator=median\n";
+	expect("$SYNOD diff r.h5 new.h5 | tr -s ' '", 0, table);
+	expect("$SYNOD verify r.h5 -q | tr -s ' '", 0, table);
+	expect("$SYNOD verify r.h5 -q --sample 4 | tr -s ' '", 0, "\nmae 2 of 2 0 0.5 aggregator=median\n");
+	expect("$SYNOD diff r.h5 new.h5 --json", 1, "{\"kpi\": \"mae\", \"runs\": 6, ");
 }
 
 TEST(claims_may_stand)

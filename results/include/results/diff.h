@@ -68,7 +68,8 @@ struct diff_setting {
 struct diff_mean {
 	const struct diff_point *point; /* of A */
 	double values[2];
-	double p; /* NaN, unless analysis/diff_chance.h has tested it */
+	double p;           /* NaN, unless analysis/diff_chance.h has tested it */
+	size_t n_differing; /* runs of this point in which the KPI differs */
 };
 
 struct diff_kpi {
