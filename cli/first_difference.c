@@ -46,6 +46,9 @@ static struct parting next_parting(struct reading sides[2], const struct diff_ru
 			const uint64_t first = a->mark.first_event == ALL_MARKS ? b->mark.first_event : a->mark.first_event;
 			return (struct parting){{first, first}};
 		}
+		if (a->mark.is_unused || b->mark.is_unused) {
+			continue; /* if the other run reads these numbers, their effect shows in a later step */
+		}
 		for (uint64_t k = 0; k < n; k++) {
 			const union cell x = a->numbers[k], y = b->numbers[k];
 			if (x.integer != y.integer && !diff_tolerates(rules, x.real, y.real)) {
@@ -108,17 +111,24 @@ static void examine_inputs(
 	}
 }
 
-void first_difference_find(struct first_difference *first, const struct diff *diff, const char *const paths[2])
+static bool has_other_attacks_or_faults(const struct diff *diff)
 {
-	assert(diff->n_tables > 0);
-	*first = (struct first_difference){
-		{diff->tables[0].runs[0], diff->tables[0].runs[1]}, .has_tolerance = diff->rules.has_tolerance};
-	if (diff->has_other_seeds) {
-		return;
+	for (const struct diff_setting *setting = diff->settings; setting < diff->settings + diff->n_settings; setting++) {
+		if (strncmp(setting->key, "attacks.", strlen("attacks.")) == 0 ||
+			strncmp(setting->key, "faults.", strlen("faults.")) == 0) {
+			return true;
+		}
 	}
+	return false;
+}
+
+/* Repeats the run of both files, and compares the traces. Returns false if a run cannot be repeated. */
+static bool search_traces(
+	struct first_difference *first, const struct diff *diff, const char *const paths[2], bool skips_side_effects)
+{
 	struct reading sides[2];
 	for (size_t s = 0; s < 2; s++) {
-		sides[s] = (struct reading){{paths[s], first->runs[s], first->has_tolerance}};
+		sides[s] = (struct reading){{paths[s], first->runs[s], first->has_tolerance, skips_side_effects}};
 		examine_inputs(first, &sides[s].repetition, diff->sides[s].header->inputs, diff->sides[1 - s].header->inputs);
 		repetition_begin(&sides[s].repetition, ALL_MARKS);
 	}
@@ -127,6 +137,21 @@ void first_difference_find(struct first_difference *first, const struct diff *di
 	first->is_in_trace = both_repeat && first->parting.events_i[0] != ALL_MARKS;
 	if (both_repeat) {
 		describe_parting(first, (struct repetition[]){sides[0].repetition, sides[1].repetition});
+	}
+	return both_repeat;
+}
+
+void first_difference_find(struct first_difference *first, const struct diff *diff, const char *const paths[2])
+{
+	assert(diff->n_tables > 0);
+	*first = (struct first_difference){
+		{diff->tables[0].runs[0], diff->tables[0].runs[1]}, .has_tolerance = diff->rules.has_tolerance};
+	if (diff->has_other_seeds) {
+		return;
+	}
+	const bool skips_side_effects = has_other_attacks_or_faults(diff);
+	if (search_traces(first, diff, paths, skips_side_effects) && skips_side_effects && !first->is_in_trace) {
+		search_traces(first, diff, paths, false); /* the events that were left out may be the only difference */
 	}
 	for (const struct diff_table *table = diff->tables; table < diff->tables + diff->n_tables; table++) {
 		if (!first->is_in_trace && strcmp(table->name, "runs") != 0 &&

@@ -128,7 +128,8 @@ static void send_step(struct sender *sender, const struct trace_event *event)
 {
 	const struct value_step *step = event->step;
 	send_mark(sender);
-	sender->open = (struct event_mark){add_event(sender, 0, event), sender->n_events++, step->n, step->is_data};
+	sender->open = (struct event_mark){
+		add_event(sender, 0, event), sender->n_events++, step->n, step->is_data, step->is_unused};
 	send_mark(sender);
 	double numbers[NUMBERS_AT_ONCE];
 	for (uint32_t k = 0; k < step->n; k++) {
@@ -140,11 +141,21 @@ static void send_step(struct sender *sender, const struct trace_event *event)
 	}
 }
 
+/* Long before an attack or a fault acts, its presence starts the timers that look for lost messages, decides whose results
+ * an item waits for, and is announced in the trace. */
+static bool is_side_effect(const struct trace_event *event)
+{
+	return event->what == TRACE_TIMER || event->what == TRACE_ACCEPTED || event->what == TRACE_ATTACK;
+}
+
 /* A protocol's reasons are left out, since another wording changes nothing. */
 static void send_event(void *context, const struct trace_event *event)
 {
 	struct sender *sender = context;
 	if (trace_words[event->what] == NULL || event->what == TRACE_REASON) {
+		return;
+	}
+	if (sender->repetition->skips_side_effects && is_side_effect(event)) {
 		return;
 	}
 	if (sender->wanted != ALL_MARKS) {

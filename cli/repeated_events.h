@@ -16,7 +16,8 @@
 struct event_mark {
 	uint64_t hash; /* of all but the numbers; data has no time, so that it also matches in runs that have parted */
 	uint64_t first_event;
-	uint32_t n_numbers, is_data;
+	uint32_t n_numbers;
+	uint16_t is_data, is_unused; /* as in struct value_step */
 };
 
 struct event_words {
@@ -33,8 +34,9 @@ struct event_words {
 struct repetition {
 	const char *path;
 	int64_t run;
-	bool has_tolerance;     /* the marks omit digests, which change with the last digits of a value */
-	bool has_inputs_beside; /* the result's folder has an input as it was, and the current folder has not */
+	bool has_tolerance;      /* the marks omit digests, which change with the last digits of a value */
+	bool skips_side_effects; /* of an attack's mere presence: see is_side_effect */
+	bool has_inputs_beside;  /* the result's folder has an input as it was, and the current folder has not */
 	FILE *pipe;
 	bool lacks_versions; /* after its end: it has printed what its program needs */
 	pid_t process;

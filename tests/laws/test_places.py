@@ -1,10 +1,16 @@
 #!/usr/bin/env python3
 """`diff --first` names the place of one planted change: test_places.py [CASES [FIRST]]
 
-A case changes a cell of the data, one branch of a rule, or a timeout. The first two have a known item, node, step and
-pair of values. The place of a timeout is a timer, in the first line in which the printed traces differ. Rules have a
-memory, and items overtake each other, so the change has many consequences. Each case in Lua or in a table is also
-compared without its old files, when only the recorded tables are left.
+A case makes one of these changes:
+
+- It changes a cell of the data or one branch of a rule, which has a known item, node, step and pair of values. Rules
+  have a memory, and items overtake each other, so the change has many consequences. Each such case in Lua or in a table
+  is also compared without its old files, when only the recorded tables are left.
+- It changes a timeout. The place is a timer, in the first line in which the printed traces differ.
+- It replaces a built-in aggregator by a copy in Lua or Python that is wrong for one item.
+- It adds an attack in Lua that begins at a known item, or a built-in attack that begins at a known time.
+
+If the change is in a value, the printed traces also give the time of its step, so that a later step cannot pass.
 """
 import collections
 import json
@@ -54,8 +60,25 @@ PYTHON = {"attack": """def rule(honest, context):
 """}
 COLUMNS = {"truth": "truth", "honest report": "honest", "attacked report": "sent", "score": "score",
            "aggregate": "value"}
-CHANGES = ["cell", "attack", "scorer", "aggregator", "timeout", "cell", "attack", "scorer", "aggregator", "timeout",
-           "python"]
+COPIES = {"lua": """function aggregate(reports, faulty, scores, context)
+  local result = builtin("median", reports)
+  if context.item ~= {item} then return result end
+  if type(result) ~= "table" then return {value} end
+  result[1] = {value}
+  return result
+end""", "python": """def rule(reports, context):
+    import numpy
+    return numpy.median(reports, axis=0) * 0 + {value} if context.item == {item} else numpy.median(reports, axis=0)
+"""}
+LATE_LIE = """function lie(honest, own, context)
+  if context.item >= {item} and (context.coordinate or 1) == 1 then return {{{value}}} end
+  return own
+end"""
+ATTACKS_ON_VALUES = [{"kind": "inflation"}, {"kind": "inflation", "heard_by": "half"}, {"kind": "sign-flip"},
+                     {"kind": "sybil"}]
+ATTACKS_ON_MESSAGES = [{"kind": "silent"}, {"kind": "replay"}]
+CHANGES = ["cell", "attack", "scorer", "aggregator", "timeout", "lua copy", "added script", "added attack", "python",
+           "python copy", "added attack"]
 
 
 def program(*words, folder="."):
@@ -126,6 +149,77 @@ def plant_branch(rng, role, in_python):
     return item, None if role == "aggregator" else f"v{node}", step, values
 
 
+def draw_plain_scenario(rng, workload):
+    """No attack or recorded table makes the models compute their standard deviations. The aggregator gets an odd number
+    of reports, so that every implementation of the median gives the same bits."""
+    keys, rows = draw_scenario(rng, workload)
+    for key in ("attacks", "record", "scorer"):
+        keys.pop(key, None)
+    keys["workload"]["quorum"] = keys["validators"] - 1 + keys["validators"] % 2
+    return {**keys, "aggregator": "median"}, rows
+
+
+def plant_copy(rng, language):
+    keys, rows = draw_plain_scenario(rng, rng.choice(["dimweight", "dimweight", "dimweight", *sorted(WORKLOADS)]))
+    item = rng.randrange(1, N_ITEMS)
+    source = COPIES[language].format(item=item, value=42.5)
+    run_in("old", keys, rows)
+    if language == "lua":
+        run_in(".", {**keys, "aggregator": "rule.lua"}, rows, source)
+    else:
+        names = {"__name__": "__main__"}
+        exec(source, names)
+        write_files(".", keys, rows)
+        synod.run({**keys, "aggregator": names["rule"]}, output="r.h5", jobs=1)
+    return item, None, "aggregate", [None, 42.5]
+
+
+def plant_added_script(rng):
+    workload = rng.choice(sorted(WORKLOADS))
+    keys, rows = draw_plain_scenario(rng, workload)
+    item, node = rng.randrange(1, N_ITEMS), rng.randrange(keys["validators"])
+    run_in("old", keys, rows)
+    attack = {"kind": "lua", "file": "rule.lua", "nodes": [node]}
+    run_in(".", {**keys, "attacks": [attack]}, rows, LATE_LIE.format(item=item, value=42.5))
+    return item, f"v{node}", "attacked gradient" if workload == "fltrain" else "attacked report", [None, 42.5]
+
+
+def plant_added_attack(rng):
+    """Returns the time at which the attack begins."""
+    attack = rng.choice(ATTACKS_ON_VALUES + ATTACKS_ON_MESSAGES)
+    is_sybil = attack["kind"] == "sybil"
+    keys, rows = draw_plain_scenario(rng, rng.choice(["dimweight", "vector"] + ([] if is_sybil else ["fltrain"])))
+    keys["protocol"] = rng.choice(["pbft", "hotstuff"] + ([] if is_sybil else ["exchange"]))
+    if keys["workload"]["kind"] != "fltrain":
+        keys["workload"]["arrivals"] = "40 /s"
+    if keys["protocol"] == "exchange":
+        del keys["workload"]["quorum"]
+    node, from_ms = rng.randrange(keys["validators"]), rng.randrange(80, 140)
+    run_in("old", keys, rows)
+    run_in(".", {**keys, "attacks": [{**attack, "nodes": [node], "from": f"{from_ms} ms"}]}, rows)
+    return from_ms
+
+
+def check_added_attack(first, from_ms):
+    """The place is the attack's first deed, which the printed trace shows."""
+    deeds = [line for line in trace_of(first, ".") if re.search(r" (shaped|lie) |, attacked \w+ of v", line)]
+    assert deeds, first
+    time_ms = 1000 * min(side["time_s"] for side in (first["a"], first["b"]) if side["time_s"] is not None)
+    assert from_ms <= time_ms < float(deeds[0].split()[0]) + 1e-7, (from_ms, deeds[0], first)
+
+
+def trace_of(first, folder):
+    return program("trace", "r.h5", "--run", str(first["a"]["run"]), "--without", "reason", "--allow-external",
+                   folder=folder).splitlines()
+
+
+def check_earliest(first):
+    """Several replicas may compute the planted step. The place must be the first of them."""
+    step = first["b"]["details"].split(":")[0]
+    line = next(line for line in trace_of(first, ".") if f" {step}:" in line)
+    assert abs(float(line.split()[0]) - 1000 * first["b"]["time_s"]) < 1e-7, (line, first)
+
+
 def plant_timeout(rng):
     keys, rows = draw_scenario(rng, rng.choice(["readings", "dimweight"]))
     protocol, key = rng.choice([("pbft", "view_timeout"), ("hotstuff", "view_timeout"), ("raft", "heartbeat"),
@@ -138,9 +232,7 @@ def plant_timeout(rng):
 
 
 def check_timeout(first):
-    traces = [program("trace", "r.h5", "--run", str(first["a"]["run"]), "--without", "reason", folder=folder)
-              for folder in ("old", ".")]
-    lines = next(pair for pair in zip(*(trace.splitlines() for trace in traces)) if pair[0] != pair[1])
+    lines = next(pair for pair in zip(trace_of(first, "old"), trace_of(first, ".")) if pair[0] != pair[1])
     for line, side in zip(lines, (first["a"], first["b"])):
         time_ms, node, _, step = line.split()[:4]
         assert abs(float(time_ms) - 1000 * side["time_s"]) < 1e-7, (lines, first)
@@ -149,7 +241,8 @@ def check_timeout(first):
 
 
 def check_tables(place):
-    """Tables may name a consequence, but never without saying so."""
+    """Tables lack the order of events, so they may name a consequence in another item, and say so. Within the changed
+    item, they must name the changed step."""
     shutil.copy("old/r.h5", "lost.h5")
     found = json.loads(program("diff", "lost.h5", "r.h5", "--first", "--json"))
     assert found["first"]["found_in"] != "trace", found["text"]
@@ -158,7 +251,10 @@ def check_tables(place):
         return "tables: none"
     assert "may follow from" in found["text"]
     cell = next(table for table in found["tables"] if table["table"] == found["first"]["found_in"])
-    return "tables: right" if (cell["item"], cell["column"]) == (place[0], COLUMNS[place[2]]) else "tables: consequence"
+    if cell["item"] != place[0]:
+        return "tables: another item"
+    assert cell["column"] == COLUMNS[place[2]], (place, found["text"])
+    return "tables: right"
 
 
 def try_case(case):
@@ -168,6 +264,12 @@ def try_case(case):
         place = plant_timeout(rng)
     elif change == "cell":
         place = plant_cell(rng)
+    elif change.endswith(" copy"):
+        place = plant_copy(rng, change.split()[0])
+    elif change == "added script":
+        place = plant_added_script(rng)
+    elif change == "added attack":
+        place = plant_added_attack(rng)
     else:
         place = plant_branch(rng, rng.choice(sorted(PYTHON)) if change == "python" else change, change == "python")
     found = synod.diff("old/r.h5", "r.h5", first=True, allow_external=True)
@@ -175,13 +277,20 @@ def try_case(case):
         return ["equal"]
     first = found.first
     assert first["found_in"] == "trace", found.text
-    if place is None:
+    if change == "timeout":
         check_timeout(first)
+        return [change]
+    if change == "added attack":
+        check_added_attack(first, place)
         return [change]
     for side, value in zip((first["a"], first["b"]), place[3]):
         node = side["node"] if place[1] is None else place[1]
+        value = side.get("value") if value is None else value
         assert (side["item"], side["node"], side["step"], side.get("value")) == (place[0], node, place[2], value), (
             place, found.text)
+    check_earliest(first)
+    if place[3][0] is None:
+        return [change]
     assert re.search(f"first differs at .*: item {place[0]}, .*the {place[2]}.*{place[3][0]:g} -> ", found.text)
     return [change] if change == "python" else [change, check_tables(place)]
 

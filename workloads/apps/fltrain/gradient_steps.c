@@ -5,15 +5,34 @@
 
 #include "workloads/decision_listener.h"
 
+static struct value_step gradient_step(const struct outside *outside, const struct fl_nodes *training,
+	const struct version *version, uint32_t seat, const char *name, const float *values)
+{
+	const bool of_client = version->cohort != NULL;
+	return (struct value_step){name, sessions_item(outside, version->number), of_client ? NODE_NONE : seat,
+		trainer_at(version, seat), training->shared->n_numbers, .singles = values, .of_client = of_client};
+}
+
 void trace_gradient(const struct outside *outside, const struct fl_nodes *training, const struct version *version,
 	uint32_t seat, const char *name, const float *values)
 {
-	const bool of_client = version->cohort != NULL;
 	if (steps_are_wanted(outside)) {
-		step_tell(outside,
-			(struct value_step){name, sessions_item(outside, version->number), of_client ? NODE_NONE : seat,
-				trainer_at(version, seat), training->shared->n_numbers, .singles = values, .of_client = of_client});
+		step_tell(outside, gradient_step(outside, training, version, seat, name, values));
 	}
+}
+
+void trace_sent_gradient(const struct outside *outside, const struct fl_nodes *training, const struct version *version,
+	uint32_t seat, const float *values)
+{
+	if (!steps_are_wanted(outside)) {
+		return;
+	}
+	struct value_step step = gradient_step(outside, training, version, seat, "attacked gradient", values);
+	step.is_routine = !training->attacked[seat];
+	if (step.of_client && step.is_routine) {
+		return; /* without attacks, sampled clients do not pass through this step */
+	}
+	step_tell(outside, step);
 }
 
 void trace_round(

@@ -27,7 +27,8 @@ struct told_decision {
 	bool attackers_score_falsely;
 };
 
-/* Numbers on the way to an item's value. A step is told when it is computed, and so before any of its consequences. */
+/* Numbers on the way to an item's value. A step is told when it is computed, and so before any of its consequences.
+ * An attack must not add or remove steps before it acts, since `diff --first` would blame it too early. */
 struct value_step {
 	const char *name; /* "honest report", "score" */
 	uint32_t item;
@@ -38,6 +39,7 @@ struct value_step {
 	bool is_data;    /* it comes from the source of the data, without a model or an attack */
 	bool of_client;  /* the sender is a sampled client of a training */
 	bool is_routine; /* it matters only if another run differs in it, as for a report that is not rejected */
+	bool is_unused;  /* no part of the run reads its numbers, so they may not have been computed */
 };
 
 static inline double value_step_number(const struct value_step *step, uint32_t k)
