@@ -216,6 +216,15 @@ static void warn_of_other_figures(const struct figures_request *request)
 	free(others);
 }
 
+static int plot_and_warn(const struct figures_request *request, struct results_error *error)
+{
+	const int status = figures_plot(request, error);
+	if (status == EXIT_DONE) {
+		warn_of_other_figures(request);
+	}
+	return status;
+}
+
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
 	if (values[OPTION_LIST].n > 0) {
@@ -287,12 +296,10 @@ static int run(const struct option_values *values, const char *const *arguments,
 	int status = EXIT_USAGE;
 	if (request.directory != NULL && !output_check(request.directory, &folder, &error)) {
 		complain("%s", error.text);
-	} else if ((status = figures_plot(with_output(&request, &path), &error)) != 0) {
+	} else if ((status = plot_and_warn(with_output(&request, &path), &error)) != 0) {
 		explain_missing_kpi(request.kpi, &error);
 		explain_newer_kpi(request.kpi, arguments, 1, &error);
 		complain("%s", error.text);
-	} else {
-		warn_of_other_figures(&request);
 	}
 	theorist_close(&theorist);
 	free(gnuplot_data);
