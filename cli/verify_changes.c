@@ -128,6 +128,49 @@ static void print_two_texts(const char *a, const char *b)
 		b[0] == '\0' ? "\"\"" : excerpt(b + n).text);
 }
 
+#define MACHINES_KEY "node.like.kind"
+#define MACHINES_BYTES 128
+
+/* Writes the machines of a point's validators in their order, as in "3 servers + 1 board". Writes "" if they are no list. */
+static void write_machines(const struct point_settings *settings, size_t point, char text[MACHINES_BYTES])
+{
+	const char *group = "";
+	size_t n_in_group = 0;
+	text[0] = '\0';
+	for (size_t i = 0; i == 0 || group[0] != '\0'; i++) {
+		char key[SETTING_KEY_BYTES];
+		snprintf(key, sizeof(key), "node.like.each.%zu.kind", i);
+		const char *machine = settings_get(settings, point, key);
+		if (n_in_group > 0 && strcmp(machine, group) != 0) {
+			const size_t n = strlen(text);
+			snprintf(text + n, MACHINES_BYTES - n, "%s%zu %s%s", n > 0 ? " + " : "", n_in_group, group,
+				n_in_group > 1 ? "s" : "");
+			n_in_group = 0;
+		}
+		group = machine;
+		n_in_group++;
+	}
+}
+
+/* A list of machines is stored as the kind `listed`, a word that no user writes. If all points of the file have the same
+ * list, this list replaces the word. */
+static const char *value_for_people(
+	const struct diff_side *side, const char *key, const char *value, char text[MACHINES_BYTES])
+{
+	if (strcmp(key, MACHINES_KEY) != 0) {
+		return value;
+	}
+	write_machines(side->stored, side->points[0].number, text);
+	for (size_t i = 1; i < side->n_points; i++) {
+		char other[MACHINES_BYTES];
+		write_machines(side->stored, side->points[i].number, other);
+		if (strcmp(other, text) != 0) {
+			return value;
+		}
+	}
+	return text[0] == '\0' ? value : text;
+}
+
 static void print_setting(const struct changes *changes, const struct diff_setting *setting)
 {
 	const struct diff_texts *values = setting->values;
@@ -136,7 +179,9 @@ static void print_setting(const struct changes *changes, const struct diff_setti
 		if (changes->paths != NULL && print_changed_source(&changes->diff, changes->paths, setting)) {
 			return;
 		}
-		print_two_texts(values[0].all[0], values[1].all[0]);
+		char a[MACHINES_BYTES], b[MACHINES_BYTES];
+		print_two_texts(value_for_people(&changes->diff.sides[0], setting->key, values[0].all[0], a),
+			value_for_people(&changes->diff.sides[1], setting->key, values[1].all[0], b));
 	} else {
 		for (size_t s = 0; s < 2; s++) {
 			printf("%s%s", s == 0 ? "" : " -> ", values[s].n == 0 ? "not set" : "");

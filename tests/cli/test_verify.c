@@ -109,6 +109,16 @@ TEST(an_archive_passes_its_options_on)
 	expect("cat said", 0, "the chosen runs; nothing else in the archive\", \"passed\": true}\n");
 }
 
+TEST(a_list_of_machines_is_spelled_out)
+{
+	write_file("m.yaml", "{validators: 4, protocol: raft, workload: requests, stop: {items: 3}, node: {like: laptop}}");
+	expect("$SYNOD run m.yaml -q -o alike.h5 && "
+		   "$SYNOD run m.yaml -q --set 'node.like=[board, server, server, board]' -o mixed.h5",
+		0, NULL);
+	expect("$SYNOD diff alike.h5 mixed.h5", 1, "node.like.kind: laptop -> 1 board + 2 servers + 1 board\n");
+	expect("$SYNOD diff alike.h5 mixed.h5 --json", 1, "\"a\": [\"laptop\"], \"b\": [\"listed\"]");
+}
+
 #define IGNORING_CHILDREN \
 	"python3 -c 'import os, signal, sys; signal.signal(signal.SIGCHLD, signal.SIG_IGN); os.execv(sys.argv[1], sys.argv[1:])' "
 
