@@ -104,7 +104,7 @@ static bool resembles_unit_of(const struct table_column *source, const struct ta
 	return units_agree(source->unit, truth->unit) || heading_has_unknown_unit(&heading, truth->unit->dimension, word);
 }
 
-void sources_drop_labels(struct table_column *sources, size_t n, const struct table_column *truth)
+static void drop_labels(struct table_column *sources, size_t n, const struct table_column *truth)
 {
 	bool are_all_alike = true;
 	for (size_t i = 0; i < n; i++) {
@@ -121,4 +121,13 @@ void sources_drop_labels(struct table_column *sources, size_t n, const struct ta
 			sources[i].unit_origin = UNIT_FROM_NOWHERE;
 		}
 	}
+}
+
+void columns_of_sources(const struct csv_table *table, const size_t *columns, size_t n,
+	const struct table_column *truth, struct table_column *out)
+{
+	for (size_t i = 0; i < n; i++) {
+		out[i] = table_column(table, columns[i]);
+	}
+	drop_labels(out, n, truth);
 }

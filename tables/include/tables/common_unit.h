@@ -26,7 +26,9 @@ const struct heading_unit *column_sure_unit(const struct csv_table *table, size_
 /* Is the column's supposed unit an unknown word in brackets, as in `SVR (RBF)`? Currencies and signs such as `‰` are units. */
 bool column_unit_may_be_label(const struct table_column *column);
 
-/* Removes the supposed units that only belong to the names of sources, as in `Ridge,SVR (RBF),MLP`. `truth` may be NULL. */
-void sources_drop_labels(struct table_column *sources, size_t n, const struct table_column *truth);
+/* Describes the sources' columns in `out`, without the supposed units that only belong to their names, as in
+ * `Ridge,SVR (RBF),MLP`. `truth` may be NULL. */
+void columns_of_sources(const struct csv_table *table, const size_t *columns, size_t n,
+	const struct table_column *truth, struct table_column *out);
 
 #endif

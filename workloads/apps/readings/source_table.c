@@ -329,10 +329,8 @@ static void choose_unit(struct source_reader *own, const struct table_column *tr
 	if (truth != NULL) {
 		all[n++] = *truth;
 	}
-	for (size_t i = 0; i < own->n_columns; i++) {
-		all[n++] = table_column(reader->table, own->reports[i]);
-	}
-	sources_drop_labels(all + n - own->n_columns, own->n_columns, truth);
+	columns_of_sources(reader->table, own->reports, own->n_columns, truth, all + n);
+	n += own->n_columns;
 	struct common_unit *unit = &reader->unit;
 	*unit = common_unit_find(all, n, reader->keys->unit);
 	const struct common_unit seconds = {own->second, "s", .words_count = true};
