@@ -3,12 +3,12 @@
 # Results that are already stored stay as they are.
 set -eu
 build=$1
-program=$(realpath "$(command -v "$2")")
-release=$("$program" --version | sed -n 's/^synod \([0-9]*\.[0-9]*\).*/\1/p')
+release=$("$2" --version | sed -n 's/^synod \([0-9]*\.[0-9]*\).*/\1/p')
 if [ -z "$release" ]; then
 	echo "$2 does not print a version of synod: give the path of a released program" >&2
 	exit 2
 fi
+program=$(realpath "$(command -v "$2")") # the scenarios run in another folder
 folder=tests/kept/releases
 if [ ! -e "$folder/$release.h5" ]; then
 	"$program" run "$folder/sample.yaml" -q -o "$folder/$release.h5" >/dev/null
