@@ -1,6 +1,7 @@
 #include "base/note_list.h"
 
 #include "base/memory.h"
+#include "base/related_kpis.h"
 #include "base/text_table.h"
 
 #include <assert.h>
@@ -286,7 +287,7 @@ void note_list_print(struct note_list *list, FILE *out)
 
 bool note_concerns(const struct note_record *note, const char *kpi)
 {
-	return words_have(note->words + strcspn(note->words, " "), kpi);
+	return words_concern_kpi(note->words + strcspn(note->words, " "), kpi);
 }
 
 bool words_have(const char *words, const char *word)

@@ -1,6 +1,8 @@
 /* The order of the notes below a table, and the choice of those that belong beside it. */
 #include "rules.h"
 
+#include "base/related_kpis.h"
+
 #include <assert.h>
 #include <string.h>
 
@@ -28,7 +30,7 @@ static bool concerns_table(const struct summary *summary, const char *record)
 {
 	bool is_shown = false;
 	for (size_t i = 0; i < summary->shown->n && !is_shown; i++) {
-		is_shown = concerns(record, summary->kpis->kpis[summary->shown->kpis[i]]);
+		is_shown = words_concern_kpi(record + strcspn(record, " "), summary->kpis->kpis[summary->shown->kpis[i]]->name);
 	}
 	return is_shown;
 }
