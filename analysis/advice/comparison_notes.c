@@ -213,6 +213,23 @@ void comparison_notes(const struct summary *summary, struct note_list *notes)
 	free(points.has);
 }
 
+void availability_note(const struct summary *summary, struct note_list *notes)
+{
+	const int kpi = kpi_find(summary->kpis, "availability");
+	if (kpi < 0 || summary->shown == NULL || !summary_columns_have(summary->shown, (size_t)kpi)) {
+		return;
+	}
+	const struct selection points = {
+		summary->settings, summary->n_points, memory_zeroed(summary->n_points, sizeof(bool)), NULL};
+	for (size_t p = 0; p < summary->n_points; p++) {
+		points.has[p] = summary_cell(summary, p)->counts.n_runs > 0 && !summary_omits(summary, p);
+	}
+	if (points.n > 1 || number_at(&points, 0, "traits.leader_may_fail") == 1) {
+		note_long_windows(&points, notes);
+	}
+	free(points.has);
+}
+
 void advice_on_comparison(const struct compare_request *request, struct results_file *results,
 	const struct point_settings *settings, struct note_list *notes)
 {

@@ -7,6 +7,15 @@ ALL_TESTS_WITH(make_folder, remove_folder);
 #define OPEN_LOAD "validators: 4\nworkload: {kind: requests, arrivals: {kind: regular, rate: 20 /s}}\n"
 #define CRASH OPEN_LOAD "faults: [{kind: crash, nodes: [0], from: 1 s}]\nstop: {time: 5 s}\n"
 
+TEST(a_column_of_availability_has_the_note_on_its_windows)
+{
+	write_file("t.yaml", CRASH "sweep: {protocol: [raft, pbft]}\n");
+	expect("$SYNOD run t.yaml --kpi availability -o chosen.h5", 0, "counts windows of 1 s");
+	expect("$SYNOD show chosen.h5 --summary --kpi availability", 0, "counts windows of 1 s");
+	expect("$SYNOD show chosen.h5 --notes | grep 'counts windows'", 1, NULL);
+	expect("$SYNOD run t.yaml --kpi availability --set 'series.window=100 ms' | grep 'counts windows'", 1, NULL);
+}
+
 TEST(a_note_about_a_mean_reaches_the_related_kpis)
 {
 	write_file("t.csv", "truth,a,b,c,d,e\n1,1,1,1,2,0\n2,2,2,2,3,1\n3,3,3,3,2,4\n4,4,4,4,5,6\n");
