@@ -24,3 +24,12 @@ TEST(a_note_about_a_mean_reaches_the_related_kpis)
 		"$SYNOD run t.yaml -o equal.h5 && $SYNOD stats equal.h5 --kpi rmse | tr '\\n' ' ' | grep 'like this'", 0, NULL);
 	expect("$SYNOD stats equal.h5 --kpi latency_p99_s | tr '\\n' ' ' | grep 'like this'", 1, NULL);
 }
+
+TEST(the_note_on_congestion_names_a_short_client_timeout)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: pbft\nnetwork: {bandwidth: 2 Mbit/s}\nstop: {time: 3 s}\n"
+		"workload: {kind: requests, size: 1 KiB, clients: 10, arrivals: 300 /s, client_timeout: 40 ms}\n");
+	expect("$SYNOD run t.yaml | grep congestion", 0, "`workload.client_timeout`");
+	expect("$SYNOD run t.yaml --set workload.client_timeout=off | grep congestion | grep -v client_timeout", 0, NULL);
+}

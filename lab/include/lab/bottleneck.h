@@ -48,6 +48,7 @@ enum congestion {
 	CONGESTION_ACKNOWLEDGEMENTS, /* those of batches wait behind further batches */
 	CONGESTION_MESSAGES,         /* the protocol's messages wait behind requests */
 	CONGESTION_TIMEOUTS,         /* leaders are replaced, although none has failed */
+	CONGESTION_RETRANSMISSIONS,  /* clients retransmit requests that are only waiting in a queue */
 	CONGESTIONS
 };
 
