@@ -33,3 +33,13 @@ TEST(the_note_on_congestion_names_a_short_client_timeout)
 	expect("$SYNOD run t.yaml | grep congestion", 0, "`workload.client_timeout`");
 	expect("$SYNOD run t.yaml --set workload.client_timeout=off | grep congestion | grep -v client_timeout", 0, NULL);
 }
+
+TEST(retraining_against_a_drifting_formula_gets_a_warning)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: raft\nworkload: dimweight\npredictor: {kind: ridge, drift: linear, retrain_at: [2 s]}\n");
+	expect("$SYNOD check t.yaml", 0, "Set `workload.volumetric: off`");
+	expect("$SYNOD check t.yaml --set workload.volumetric=off 2>&1 | grep formula", 1, NULL);
+	expect("$SYNOD check t.yaml --set predictor.drift.feature=ln_density 2>&1 | grep formula", 1, NULL);
+	expect("$SYNOD check t.yaml --set 'predictor={kind: ridge, drift: linear}' 2>&1 | grep formula", 1, NULL);
+}
