@@ -63,10 +63,10 @@ static double blocks_lost(const struct measured *run)
 
 const struct kpi chained_kpis[] = {
 	{KPI(COUNT, "blocks_lost", "blocks lost", blocks_lost), .covers = COVERS_ALL,
-		.shown = {.heading = "lost", .decimals = 1, .not_zero = true},
+		.shown = {.heading = "blocks lost", .decimals = 1, .not_zero = true},
 		.help = "non-empty blocks that had a quorum of votes but were left out of the chain (tail forks)"},
 	{KPI(COUNT, "views_given_up", "views given up", views_given_up), .covers = COVERS_ALL,
-		.shown = {.heading = "given up", .decimals = 1, .not_zero = true},
+		.shown = {.heading = "views given up", .decimals = 1, .not_zero = true},
 		.help = "number of views that every validator of some quorum has given up after a timeout"},
 	{0}};
 

@@ -7,6 +7,14 @@ ALL_TESTS_WITH(make_folder, remove_folder);
 #define OPEN_LOAD "validators: 4\nworkload: {kind: requests, arrivals: {kind: regular, rate: 20 /s}}\n"
 #define CRASH OPEN_LOAD "faults: [{kind: crash, nodes: [0], from: 1 s}]\nstop: {time: 5 s}\n"
 
+TEST(headings_say_that_views_and_blocks_are_counted)
+{
+	write_file("t.yaml", CRASH "protocol: hotstuff\n");
+	expect("$SYNOD run t.yaml --long", 0, "views given up");
+	expect(
+		"$SYNOD run t.yaml --json --kpi 'given up,lost' | tr -d '\\n' | grep 'views_given_up.*blocks_lost'", 0, NULL);
+}
+
 TEST(a_column_of_availability_has_the_note_on_its_windows)
 {
 	write_file("t.yaml", CRASH "sweep: {protocol: [raft, pbft]}\n");
