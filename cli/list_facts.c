@@ -117,10 +117,14 @@ static struct description describe(const struct registry *registry, const struct
 	return description;
 }
 
-void list_facts_of(const struct registry *registry, const struct plugin *plugin)
+void list_facts_of(const struct registry *registry, const struct plugin *plugin, enum fact_lines which)
 {
 	struct description description = describe(registry, plugin);
 	for (const struct entries *line = description.lines; line < description.lines + LINES; line++) {
+		const bool is_property = line == &description.lines[FACT_OFFER] || line == &description.lines[FACT_TRAIT];
+		if (is_property != (which == FACT_LINES_PROPERTIES)) {
+			continue;
+		}
 		if (line == &description.lines[LINE_WORKS] && line->n > 0 && workload_registry.plugins[line->n] == NULL) {
 			printf("    %s: all workloads\n", line->label);
 			continue;

@@ -8,9 +8,14 @@ struct json;
 
 /* Prints all things and traits. */
 void list_facts(void);
-/* Prints the plugin's needs, offers and traits, and the workloads that it works with. */
-void list_facts_of(const struct registry *registry, const struct plugin *plugin);
-/* Adds the same as members of an object. */
+
+enum fact_lines {
+	FACT_LINES_CONDITIONS, /* the plugin's needs, and the workloads that it works with */
+	FACT_LINES_PROPERTIES, /* its offers and traits, which mostly concern the authors of other plugins */
+};
+
+void list_facts_of(const struct registry *registry, const struct plugin *plugin, enum fact_lines which);
+/* Adds all these lines as members of an object. */
 void list_facts_json(struct json *json, const struct registry *registry, const struct plugin *plugin);
 
 #endif

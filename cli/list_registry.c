@@ -217,8 +217,9 @@ static void print_plugin(
 		arena_finish(&arena);
 		return;
 	}
-	list_facts_of(registry, whole);
+	list_facts_of(registry, whole, FACT_LINES_CONDITIONS);
 	print_params(whole->params, which, known, "    ");
+	list_facts_of(registry, whole, FACT_LINES_PROPERTIES);
 	if (registry == &protocol_registry && (plugin->from_file == NULL || is_shipped)) {
 		print_messages((const struct protocol *)whole);
 	}
@@ -394,8 +395,9 @@ bool list_script(const struct registry *const *registries, size_t n, const char 
 		}
 		if (made != NULL) {
 			printf("%s\n\n  %s: %s\n", registries[r]->plural, excerpt(path).text, made->summary);
-			list_facts_of(registries[r], made);
+			list_facts_of(registries[r], made, FACT_LINES_CONDITIONS);
 			print_params(made->params, KEYS_ALL, NULL, "    ");
+			list_facts_of(registries[r], made, FACT_LINES_PROPERTIES);
 		}
 		if (made != NULL && is_protocol) {
 			print_messages((const struct protocol *)made);

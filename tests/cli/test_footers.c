@@ -51,3 +51,9 @@ TEST(retraining_against_a_drifting_formula_gets_a_warning)
 	expect("$SYNOD check t.yaml --set predictor.drift.feature=ln_density 2>&1 | grep formula", 1, NULL);
 	expect("$SYNOD check t.yaml --set 'predictor={kind: ridge, drift: linear}' 2>&1 | grep formula", 1, NULL);
 }
+
+TEST(offers_and_traits_follow_the_parameters)
+{
+	expect("$SYNOD list raft | grep -oE '^    (works with|election_timeout|offers|traits)' | tr -s ' \\n' ' '", 0,
+		"works with election_timeout offers traits");
+}
