@@ -268,6 +268,9 @@ static void put_keys_of_table(struct target *target, const struct scenario *scen
 {
 	const struct workload_common *workload = scenario->workload.settings;
 	put_kind(target, "workload.arrivals.kind", workload == NULL ? NULL : &workload->arrivals);
+	if (workload != NULL && ((const struct app *)scenario->workload.plugin)->has_clients) {
+		put_number(target, "workload.clients", (double)workload->clients);
+	}
 	put_kind(target, "workload.committee.kind", plugin_setting(&scenario->workload, "has a committee"));
 	put_kind(target, "scorer.kind", &scenario->scorer);
 	for (size_t i = 0; i < scenario->until.n; i++) {

@@ -433,11 +433,11 @@ TEST(the_legend_has_the_unstated_quorum_and_strengths)
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
-	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, line);
-	expect("$SYNOD show s.h5 --summary", 0, line);
+	expect("$SYNOD run s.yaml -q --long -o s.h5 --force", 0, line);
+	expect("$SYNOD show s.h5 --summary --long", 0, line);
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
 		"By default: aggregator median; workload.quorum 9 of 13; alie z 0.253; workload.tolerance 0.1; workload.volumetric on (a formula replaces the model for light parcels); protocol.batch\\_delay 0 s; protocol.window auto (batches grow with the load).");
-	expect("$SYNOD run s.yaml -q --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
+	expect("$SYNOD run s.yaml -q --long --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
 		"\nby default: `aggregator` median; `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...; `workload.tolerance` 0.1; `workload.volumetric` on (a formula replaces the model for light parcels); `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load)\n");
 	only_first_says("",
 		"--set aggregator=median --set workload.quorum=9 --set workload.tolerance=0.1 --set workload.volumetric=on --set protocol.batch_delay=0s --set protocol.window=9 --set 'sweep={attacks.0.z: [0, 1]}'",
@@ -449,19 +449,20 @@ TEST(the_legend_has_the_window_and_after_faults_the_timeout_of_clients)
 {
 	write_file("s.yaml",
 		"validators: 5\nprotocol: raft\nworkload: requests\nstop: {items: 2}\nfaults: [{kind: crash, nodes: [4]}]\n");
-	only_first_says("", "--set protocol.window=8", "`protocol.window` auto");
-	only_first_says("", "--set 'faults=[]'", "`workload.client_timeout` 500 ms");
-	only_first_says("--set protocol=hotstuff", "--set protocol=none", "`workload.client_timeout`");
+	only_first_says("--long", "--long --set protocol.window=8", "`protocol.window` auto");
+	only_first_says("--long", "--long --set 'faults=[]'", "`workload.client_timeout` 500 ms");
+	only_first_says("--long --set protocol=hotstuff", "--long --set protocol=none", "`workload.client_timeout`");
 }
 
 TEST(the_legend_has_the_growth_of_timeouts_if_leaders_may_fail)
 {
 	write_file("s.yaml", "validators: 7\nprotocol: jolteon\nworkload: vector\nstop: {items: 2}\n");
-	only_first_says("--set 'faults=[{kind: crash, nodes: [6]}]'", "", "`protocol.timeout_growth` 1.2");
-	only_first_says("--set protocol=pbft --set 'attacks=[{kind: silent, count: 1}]'",
-		"--set protocol=pbft --set 'attacks=[{kind: random, count: 1}]'", "`protocol.timeout_growth` 2");
-	only_first_says("--set 'attacks=[{kind: silent, count: 1}]'",
-		"--set 'attacks=[{kind: silent, count: 1}]' --set protocol.timeout_growth=1.2", "`protocol.timeout_growth`");
+	only_first_says("--long --set 'faults=[{kind: crash, nodes: [6]}]'", "--long", "`protocol.timeout_growth` 1.2");
+	only_first_says("--long --set protocol=pbft --set 'attacks=[{kind: silent, count: 1}]'",
+		"--long --set protocol=pbft --set 'attacks=[{kind: random, count: 1}]'", "`protocol.timeout_growth` 2");
+	only_first_says("--long --set 'attacks=[{kind: silent, count: 1}]'",
+		"--long --set 'attacks=[{kind: silent, count: 1}]' --set protocol.timeout_growth=1.2",
+		"`protocol.timeout_growth`");
 }
 
 TEST(the_legend_has_only_an_aggregator_and_a_threshold_that_act)

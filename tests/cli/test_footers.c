@@ -7,6 +7,54 @@ ALL_TESTS_WITH(make_folder, remove_folder);
 #define OPEN_LOAD "validators: 4\nworkload: {kind: requests, arrivals: {kind: regular, rate: 20 /s}}\n"
 #define CRASH OPEN_LOAD "faults: [{kind: crash, nodes: [0], from: 1 s}]\nstop: {time: 5 s}\n"
 
+TEST(the_starter_has_at_most_45_words_below_its_table)
+{
+	expect("$SYNOD new starter && $SYNOD run starter.yaml -q -o starter.h5 2>/dev/null" BELOW_TABLE " >below; "
+		   "test $(wc -w <below) -le 45 && cat below",
+		0, "95 % confidence intervals");
+	expect("cat below", 0, "`protocol.timeout_growth` 2");
+	expect(
+		"$SYNOD show starter.h5 --summary --long >long; for word in unanswered elections election_mean availability "
+		"recovery cpu_per_item processor_busy card_busy protocol.window half-width; do grep -q $word long || exit 1; done",
+		0, NULL);
+}
+
+TEST(a_default_of_the_protocol_is_named_if_it_had_an_effect)
+{
+	write_file("t.yaml", OPEN_LOAD "protocol: pbft\nstop: {items: 100}\n");
+	expect("$SYNOD run t.yaml | grep protocol.window", 1, NULL);
+	expect("$SYNOD run t.yaml --long", 0, "`protocol.window` auto");
+	expect(
+		"$SYNOD run t.yaml --set 'workload.arrivals.rate=20000 /s' --set stop.items=2000", 0, "`protocol.window` auto");
+	expect("$SYNOD run t.yaml --set 'faults=[{kind: crash, nodes: [3], from: 1 s}]' | grep timeout_growth", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'faults=[{kind: crash, nodes: [0], from: 1 s}]'", 0, "`protocol.timeout_growth` 2");
+}
+
+TEST(busy_hardware_keeps_its_range)
+{
+	write_file("t.yaml", OPEN_LOAD "protocol: raft\nstop: {time: 2 s}\n");
+	expect("$SYNOD run t.yaml --set 'sweep.node.receive=[1 us, 10 us]' | grep processor_busy", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'sweep.node.receive=[1 us, 3 ms]'" BELOW_TABLE, 0, "processor_busy");
+}
+
+TEST(several_waits_share_one_note)
+{
+	write_file("t.yaml", CRASH "protocol: pbft\n");
+	expect("$SYNOD run t.yaml | grep 'note:.*_timeout.*_timeout'", 0, "can overlap");
+	expect("$SYNOD run t.yaml --long | grep -c 'note:.*_timeout'", 0, "2");
+}
+
+TEST(the_throughput_of_waiting_clients_is_not_called_a_capacity)
+{
+	write_file("t.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: requests, clients: 3}\nstop: {items: 300}\n");
+	expect("$SYNOD run t.yaml -o closed.h5", 0, "below the capacity");
+	expect("$SYNOD show closed.h5 --summary", 0, "below the capacity");
+	expect("$SYNOD run t.yaml --set workload=dimweight --kpi throughput_per_s | grep capacity", 1, NULL);
+	expect("$SYNOD run t.yaml --kpi latency_mean_s | grep capacity", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'workload.arrivals=50 /s' | grep capacity", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'sweep.workload.clients=[1, 9]' | grep capacity", 1, NULL);
+}
+
 TEST(headings_say_that_views_and_blocks_are_counted)
 {
 	write_file("t.yaml", CRASH "protocol: hotstuff\n");

@@ -84,7 +84,7 @@ TEST(selections_and_lost_items_leave_a_trace)
 TEST(sentences_name_the_overload)
 {
 	expect("$SYNOD run load.yaml -q -o load.h5 --long", 0, "completed, overloaded");
-	expect("$SYNOD show load.h5 --summary", 0, "  overloaded ...  ");
+	expect("COLUMNS=100 $SYNOD show load.h5 --summary", 0, "  overloaded ...  ");
 	expect("$SYNOD stats load.h5 --kpi latency_mean_s --fit line --words | grep 'uncertain slope'", 0,
 		"% of the items were unanswered");
 	expect(
