@@ -127,6 +127,12 @@ static const struct machine *machine_of(const struct scenario *scenario, uint32_
 	return like_of(scenario, validator)->settings;
 }
 
+const struct node_costs *machines_ed25519(const struct scenario *scenario, uint32_t validator)
+{
+	assert(scenario->like.settings != NULL);
+	return &machine_of(scenario, validator)->schemes[CRYPTO_ED25519];
+}
+
 /* So many first validators show all machines of the scenario. */
 static uint32_t n_to_compare(const struct scenario *scenario)
 {
