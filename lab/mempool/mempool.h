@@ -51,6 +51,8 @@ struct pooled_batch {
 	uint64_t *holders, *signers; /* a bit for each validator; signers: the acknowledgements until the quorum */
 	uint64_t
 		*fetchers; /* the same for validators that have asked the sender of a message for it; NULL: no voter waits */
+	/* The validators whose workers have begun to verify its requests; NULL: this takes no time. */
+	uint64_t *verifiers;
 	uint32_t n_signers;
 	bool has_quorum;
 	bool is_stored_by_origin; /* before, it may only send the batch, and neither propose it nor vote for it */

@@ -37,6 +37,31 @@ static struct pool_worker *worker_of(const struct mempool *mempool, uint32_t val
 	return &mempool->workers[validator * (size_t)mempool->settings->n_workers + index];
 }
 
+/* As without a mempool, the receiver of a request verifies it, and so does every other validator of a BFT protocol. A worker
+ * recognises a second copy of a batch by its digest, and does not verify that copy. */
+static bool has_requests_to_verify(struct node *node, const struct message *copy, uint64_t *n_new)
+{
+	const struct lab *lab = lab_of(node);
+	if (copy->kind == MEMPOOL_SUBMISSION) {
+		*n_new = real_count(lab, 1);
+		return true;
+	}
+	if ((copy->kind != MEMPOOL_BATCH && copy->kind != MEMPOOL_COPY) || !lab->protocol->byzantine) {
+		return false;
+	}
+	const struct pooled_batch *batch = copy->body;
+	*n_new = has_bit(batch->verifiers, node->id) ? 0 : real_count(lab, batch->requests.n);
+	set_bit(batch->verifiers, node->id);
+	return true;
+}
+
+static bool workers_pay_for_requests(const struct lab *lab)
+{
+	const struct node_costs *costs = &lab->scenario->node;
+	return (lab->macs ? costs->mac_ns : costs->verify_client_ns) > 0 &&
+		!has_rules_of(lab->scenario->rules, RELEASE(1, 8));
+}
+
 void pool_workers_start(struct lab *lab)
 {
 	static_assert((int)MEMPOOL_SUBMISSION == (int)MESSAGE_WORKER, "the engine gives these kinds to workers");
@@ -58,6 +83,9 @@ void pool_workers_start(struct lab *lab)
 	}
 	bool has_primaries = mempool->settings->headers_ns != SIM_NEVER;
 	workers_start(world, n_workers + has_primaries, pool_receive);
+	if (workers_pay_for_requests(lab)) {
+		workers_verify(world, has_requests_to_verify, lab->macs);
+	}
 	if (has_primaries) {
 		primaries_start(lab);
 	}
@@ -251,6 +279,9 @@ static void close_batch(struct lab *lab, struct node *node, struct pool_worker *
 	};
 	if (mempool->voters != NULL) {
 		batch->fetchers = arena_array(arena, uint64_t, set_words(lab));
+	}
+	if (workers_pay_for_requests(lab)) {
+		batch->verifiers = arena_array(arena, uint64_t, set_words(lab));
 	}
 	group_by_client(lab, batch, worker->open, (uint32_t)worker->n_open);
 	mempool->n_requests += real_count(lab, worker->n_open);

@@ -6,12 +6,16 @@ struct worker {
 	struct card card;
 	sim_time ingress_until, egress_until;
 	struct thread receives, sends;
+	struct thread verifies; /* all its cores as one, so the busy time is their mean */
+	sim_time verified_at;   /* when the latest copy will have been verified */
 	sim_time transmitted_ns;
 };
 
 struct workers {
 	uint32_t n; /* of each validator */
 	void (*receive)(struct node *, const struct message *);
+	has_requests_in *has_requests; /* NULL: workers verify nothing */
+	bool verifies_macs;
 	struct worker *list;  /* by validator, then by worker */
 	uint64_t *bytes_sent; /* by validator: of all its workers */
 };
@@ -38,6 +42,13 @@ void workers_start(struct world *world, uint32_t n_workers, void (*receive)(stru
 	world->detours = true;
 }
 
+void workers_verify(struct world *world, has_requests_in *has_requests, bool by_macs)
+{
+	assert(world->workers != NULL);
+	world->workers->has_requests = has_requests;
+	world->workers->verifies_macs = by_macs;
+}
+
 sim_time worker_depart(struct node *node, const struct message *copy)
 {
 	struct world *world = node->world;
@@ -54,7 +65,32 @@ sim_time worker_depart(struct node *node, const struct message *copy)
 	return worker->egress_until;
 }
 
-/* The time at which a validator's worker has received a copy that arrives now. */
+static uint32_t n_cores_of(const struct port *port)
+{
+	return port->cores != NULL ? port->cores->n : 1;
+}
+
+/* Returns the time at which the worker has verified the requests in a copy that it has received at `received_ns`. The cores
+ * share the work, but one signature cannot be split among them. Copies with requests keep their order, and others,
+ * such as acknowledgements, overtake them. */
+static sim_time verified_at(struct world *world, uint32_t whom, const struct message *copy, sim_time received_ns)
+{
+	uint64_t n = 0;
+	if (!world->workers->has_requests(&world->nodes[whom], copy, &n)) {
+		return received_ns;
+	}
+	const struct port *port = &world->ports[whom];
+	struct worker *worker = worker_at(world, whom, message_worker(copy));
+	const uint64_t n_cores = n_cores_of(port);
+	const sim_time each_ns = world->workers->verifies_macs ? port->costs->mac_ns : port->costs->verify_client_ns;
+	const sim_time shared_at = thread_work(
+		&worker->verifies, received_ns, delay_of((double)each_ns * (double)n / (double)n_cores));
+	const sim_time alone_at = sim_time_add(received_ns, times_or_never(each_ns, (n + n_cores - 1) / n_cores));
+	worker->verified_at = later_of(worker->verified_at, later_of(shared_at, alone_at));
+	return worker->verified_at;
+}
+
+/* The time at which a validator's worker can handle a copy that arrives now. */
 static sim_time received_at(struct world *world, uint32_t whom, const struct message *copy)
 {
 	const struct port *port = &world->ports[whom];
@@ -65,7 +101,8 @@ static sim_time received_at(struct world *world, uint32_t whom, const struct mes
 																: 0;
 		at = card_book(world, &worker->card, &worker->ingress_until, at - sent_for_ns, wire_ns(port, copy->size_bytes));
 	}
-	return thread_work(&worker->receives, at, receive_ns(world, port->costs, copy));
+	at = thread_work(&worker->receives, at, receive_ns(world, port->costs, copy));
+	return world->workers->has_requests == NULL ? at : verified_at(world, whom, copy, at);
 }
 
 void worker_arrive(struct world *world, uint32_t whom, uint32_t index)
@@ -96,15 +133,19 @@ void worker_handle(struct world *world, uint32_t whom, uint32_t index)
 void workers_crash(struct world *world, uint32_t validator)
 {
 	for (uint32_t i = 0; i < world->workers->n; i++) {
-		thread_stop(&worker_at(world, validator, i)->receives, world->now);
-		thread_stop(&worker_at(world, validator, i)->sends, world->now);
+		struct worker *worker = worker_at(world, validator, i);
+		thread_stop(&worker->receives, world->now);
+		thread_stop(&worker->sends, world->now);
+		thread_stop(&worker->verifies, world->now);
+		worker->verified_at = world->now;
 	}
 }
 
 double worker_busy_share(const struct world *world, uint32_t validator, uint32_t worker)
 {
 	const struct worker *machine = worker_at(world, validator, worker);
-	return busier_share(world, (double)machine->receives.busy_ns, (double)machine->sends.busy_ns);
+	const sim_time inbound_ns = later_of(machine->receives.busy_ns, machine->verifies.busy_ns);
+	return busier_share(world, (double)inbound_ns, (double)machine->sends.busy_ns);
 }
 
 double worker_card_busy_share(const struct world *world, uint32_t validator, uint32_t worker)
@@ -124,6 +165,9 @@ struct workers_use workers_use(const struct world *world, uint32_t validator)
 		const struct worker *worker = worker_at(world, validator, i);
 		use.busy_ns = sim_time_add(use.busy_ns, sim_time_add(worker->receives.busy_ns, worker->sends.busy_ns));
 		use.thread_ns = later_of(use.thread_ns, later_of(worker->receives.busy_ns, worker->sends.busy_ns));
+		use.busy_ns = sim_time_add(
+			use.busy_ns, times_or_never(worker->verifies.busy_ns, n_cores_of(&world->ports[validator])));
+		use.thread_ns = later_of(use.thread_ns, worker->verifies.busy_ns);
 		use.card_ns = later_of(use.card_ns, later_of(worker->transmitted_ns, worker->card.received_ns));
 	}
 	return use;

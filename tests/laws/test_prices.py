@@ -8,6 +8,9 @@ certificates  A lone request takes the table's messages and verifications, with 
 views         A failed view adds O(n) verifications for each validator of a chained protocol.
 reports       An item takes the table's verifications of reports, besides those of the protocol's messages.
 bytes         Each signature in a message, certificate, report or reply has `node.signature_size`.
+schemes       With aggregate votes, requests, reports and replies pay for Ed25519, unless BLS is explicit.
+mempools      Behind a mempool, a request is verified as often as without one, on any number of cores.
+cores         A burst of requests takes as long as the cores need to verify it, with and without a mempool.
 timers        Without faults, long timers that become ten times longer change no latency.
 example       The bytes that the manual prints under post-quantum signatures follow from the table.
 
@@ -216,6 +219,68 @@ def bytes_of_clients(rng, protocol):
                        1 if protocol == "raft" else 6)
 
 
+def free_machine(**costs):
+    """A machine on which only the given steps take time."""
+    steps = ["send", "receive", "ed25519_sign", "ed25519_verify", "bls_sign", "bls_verify", "bls_aggregate",
+             "bls_verify_aggregate"]
+    return {"kind": "server"} | dict.fromkeys(steps, "0 s") | costs
+
+
+def schemes(rng, protocol):
+    """Only Ed25519 takes time here, so the CPU time counts the steps that use it."""
+    if protocol in WITHOUT_AGGREGATES:
+        return
+    n, n_cores = rng.randint(6, 9), rng.choice([1, 2, 16])
+
+    def ed25519_ns(scenario):
+        scenario["protocol"]["signatures"] = "aggregate"
+        return per_item(scenario, lambda row: [cpu_ns(row)], 4)[0]
+
+    verifier = free_machine(ed25519_verify="1 ns", cores=n_cores)
+    yield from compare("Ed25519 checks of a request", ed25519_ns(lone_requests(rng, protocol, n, like=verifier)), n, .1)
+    yield from compare("Ed25519 checks of an item", ed25519_ns(readings(rng, protocol, n, 2 * n, like=verifier)),
+                       prices_of(protocol, n, 2 * n).reports, .1)
+    signers = [free_machine(ed25519_sign=f"{i + 1} ns", cores=n_cores) for i in range(n)]
+    yield from compare("time to sign replies on different machines",
+                       ed25519_ns(lone_requests(rng, protocol, n, like=signers)), n * (n + 1) / 2, .1)
+    for explicit in {"crypto": "bls12-381"}, {"verify": "0 s"}:
+        yield from compare(f"Ed25519 checks despite {explicit}",
+                           ed25519_ns(lone_requests(rng, protocol, n, like=verifier, **explicit)), 0)
+
+
+def burst_of(scenario, n_requests, mempool):
+    """Returns the run in which all requests arrive at once. A mempool puts them into one batch."""
+    workload = {"kind": "requests", "clients": 1, "outstanding": n_requests, "client_timeout": "off"}
+    run, = Study(scenario | {"workload": workload, "stop": {"items": n_requests}, "mempool": mempool}).table()
+    assert run["verdict"] == "completed", json.dumps(scenario)
+    return run
+
+
+def mempools(rng, protocol):
+    """The protocol orders one digest in both runs, so their difference is the work for the further requests."""
+    n, n_more = rng.randint(6, 9), rng.randint(2000, 3000)
+    scenario = lone_requests(rng, protocol, n, verify="48 ns", cores=rng.choice([1, 3, 16]))
+    if protocol == "pbft" and rng.random() < .5:
+        scenario["protocol"]["authentication"] = "macs"
+        scenario["node"] |= {"verify": "0 s", "mac": "48 ns"}
+    few, many = (cpu_ns(burst_of(scenario, size, {"kind": "batches", "delay": "100 ms"})) for size in (1, 1 + n_more))
+    n_checks = (many - few) / 48 / n_more
+    yield from compare(f"checks of a request with n = {n}", n_checks, 1 if protocol == "raft" else n, .05)
+
+
+def cores(rng, protocol):
+    """Each request passes at most three validators in a row, which verify it on 16 cores."""
+    n_requests, verify_s = rng.randint(2000, 4000), draw_between(rng, 1e-4, 5e-4)
+    for mempool in "none", {"kind": "batches", "delay": "5 ms"}:
+        scenario = lone_requests(rng, protocol, 6, cores=16) | {"network": {"latency": "1 ms"}}
+        scenario["protocol"]["batch"] = n_requests
+        free = burst_of(scenario, n_requests, mempool)["latency_max_s"]
+        scenario["node"]["verify"] = f"{verify_s} s"
+        found, work_s = burst_of(scenario, n_requests, mempool)["latency_max_s"], n_requests * verify_s / 16
+        if not work_s <= found <= 3 * work_s + 2 * free + 50 * verify_s:
+            yield f"with the mempool {mempool}, a burst takes {found:.3g} s, and its verification {work_s:.3g} s"
+
+
 def timers(rng, protocol):
     if protocol not in TIMERS:
         return
@@ -240,8 +305,8 @@ def example(rng, protocol):
         yield from compare("bytes in the manual's example", int(printed[1]), expected, .01)
 
 
-PARTS = {"certificates": certificates, "views": views, "reports": reports, "bytes": bytes_, "timers": timers,
-         "example": example}
+PARTS = {"certificates": certificates, "views": views, "reports": reports, "bytes": bytes_, "schemes": schemes,
+         "mempools": mempools, "cores": cores, "timers": timers, "example": example}
 
 
 def main():
