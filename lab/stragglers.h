@@ -13,12 +13,13 @@
 /* Call it after environment_start and replicas_start. */
 void stragglers_start(struct lab *lab);
 
-/* These implement `may_straggle`, `count_reply` and `avoid_straggler` of struct outside_ops. */
+/* These implement `may_straggle`, `gets_replies`, `count_reply` and `avoid_straggler` of struct outside_ops. */
+bool stragglers_get_replies(const struct outside *outside, uint32_t validator);
 bool stragglers_may_include(const struct outside *outside, uint32_t validator);
 bool stragglers_count_reply(struct outside *outside, uint32_t *n_replies, struct reply_order order);
 uint32_t stragglers_avoid(const struct outside *outside, uint32_t validator);
 
-/* The validator has not executed an instance that was committed over two network delays ago. */
+/* The validator has not executed an instance that was committed over two delays of its links ago. */
 bool stragglers_lags(const struct lab *lab, uint32_t validator);
 /* Do the first n validators differ in their machines, or can a fault make one of them late? */
 bool stragglers_may_be_among(const struct scenario *scenario, uint32_t n);

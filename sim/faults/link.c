@@ -1,6 +1,7 @@
 /* Faults on the path of a copy: slow links, duplicates, reordering, and a network before its stabilisation.
  * All are shapers at the sender that are active only during their window. */
 #include "fault_common.h"
+#include "sim/delay.h"
 
 enum { MARK_FROM = 1, MARK_TO = 2 };
 
@@ -34,11 +35,15 @@ static void change(struct world *world, void *context, bool begins)
 	fault_losses_change(world); /* updates the losses of `stabilise` */
 }
 
+static bool is_on_link(const struct link_state *state, const struct node *from, uint32_t to)
+{
+	return state->open && (state->marks[from->id] & MARK_FROM) != 0 && (state->marks[to] & MARK_TO) != 0;
+}
+
 static bool touches(const struct link_state *state, const struct node *from, uint32_t to, const struct message *copy)
 {
 	bool among = from->id < from->n_validators && to < from->n_validators && copy->class != CLASS_CLIENT;
-	return state->open && (among || state->clients) && (state->marks[from->id] & MARK_FROM) != 0 &&
-		(state->marks[to] & MARK_TO) != 0;
+	return (among || state->clients) && is_on_link(state, from, to);
 }
 
 static bool hits(const struct link_state *state, const struct node *from, uint32_t to, const struct message *copy,
@@ -114,6 +119,25 @@ static bool slow_finish(void *settings, const struct shape *shape, const char **
 		fault_finish_nodes(&slow->to, "to_nodes", param, error) && fault_finish_window(settings, shape, param, error);
 }
 
+static sim_time stretched_ns(sim_time way_ns, double factor)
+{
+	if (factor == 1) {
+		return way_ns;
+	}
+	double way = (double)way_ns * factor;
+	return way < 0x1p63 ? (sim_time)(way + .5) : SIM_NEVER;
+}
+
+static void slow_foresee(const void *context, const struct node *from, uint32_t to, struct shaping *shaping)
+{
+	const struct link_state *state = context;
+	const struct fault_slow_link *slow = state->settings;
+	if (is_on_link(state, from, to)) {
+		shaping->way_ns = stretched_ns(shaping->way_ns, slow->factor);
+		shaping->delay_ns = sim_time_add(shaping->delay_ns, delay_p999_ns(&slow->delay));
+	}
+}
+
 static void slow_shape(void *context, struct node *from, uint32_t to, struct message *copy, struct shaping *shaping)
 {
 	const struct link_state *state = context;
@@ -122,10 +146,7 @@ static void slow_shape(void *context, struct node *from, uint32_t to, struct mes
 		return;
 	}
 	sim_time before_ns = sim_time_add(shaping->way_ns, shaping->delay_ns);
-	if (slow->factor != 1) {
-		double way = (double)shaping->way_ns * slow->factor;
-		shaping->way_ns = way < 0x1p63 ? (sim_time)(way + .5) : SIM_NEVER;
-	}
+	shaping->way_ns = stretched_ns(shaping->way_ns, slow->factor);
 	shaping->delay_ns = sim_time_add(shaping->delay_ns, draw_delay(state, &slow->delay, from, to, copy));
 	if (from->world->connections != NULL) {
 		sim_time added_ns = sim_time_add(shaping->way_ns, shaping->delay_ns) - before_ns;
@@ -138,6 +159,7 @@ static void slow_schedule(struct world *world, const void *settings, uint32_t in
 {
 	const struct fault_slow_link *slow = settings;
 	struct link_state *state = link_create(world, settings, index, slow_shape);
+	state->shaper.foresee = slow_foresee;
 	state->from = &slow->from;
 	state->to = &slow->to;
 	state->clients = true; /* a gateway's messages use its validator's links */
@@ -233,10 +255,20 @@ static void reorder_shape(void *context, struct node *from, uint32_t to, struct 
 	}
 }
 
+static void reorder_foresee(const void *context, const struct node *from, uint32_t to, struct shaping *shaping)
+{
+	const struct link_state *state = context;
+	const struct fault_reorder *reorder = state->settings;
+	if (is_on_link(state, from, to) && reorder->probability > 0) {
+		shaping->delay_ns = sim_time_add(shaping->delay_ns, reorder->delay_ns);
+	}
+}
+
 static void reorder_schedule(struct world *world, const void *settings, uint32_t index)
 {
 	const struct fault_reorder *reorder = settings;
 	struct link_state *state = link_create(world, settings, index, reorder_shape);
+	state->shaper.foresee = reorder_foresee;
 	state->clients = reorder->among == 1;
 	link_schedule(world, &reorder->common, state, "reorder begins", "reorder ends");
 }
@@ -278,10 +310,21 @@ static void stabilise_shape(
 	shaping->delay_ns = sim_time_add(shaping->delay_ns, extra < most ? extra : most);
 }
 
+static void stabilise_foresee(const void *context, const struct node *from, uint32_t to, struct shaping *shaping)
+{
+	const struct link_state *state = context;
+	const struct fault_stabilise *stabilise = state->settings;
+	if (state->open) {
+		const sim_time extra = delay_p999_ns(&stabilise->delay), most = stabilise->common.until_ns - from->world->now;
+		shaping->delay_ns = sim_time_add(shaping->delay_ns, extra < most ? extra : most);
+	}
+}
+
 static void stabilise_schedule(struct world *world, const void *settings, uint32_t index)
 {
 	const struct fault_stabilise *stabilise = settings;
 	struct link_state *state = link_create(world, settings, index, stabilise_shape);
+	state->shaper.foresee = stabilise_foresee;
 	state->clients = true;
 	if (stabilise->loss > 0) {
 		fault_add_loss(world,

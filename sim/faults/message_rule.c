@@ -523,6 +523,29 @@ static void shape(void *context, struct node *from, uint32_t to, struct message 
 	}
 }
 
+static bool picks_single_messages(const struct fault_rule *rule)
+{
+	return rule->nth != ANY || rule->view != ANY || rule->term != ANY || rule->instance != ANY || rule->fields.n > 0;
+}
+
+/* A delay of any kind of message makes a link slow. A rule that stops only some kinds still lets replies through. */
+static void foresee(const void *context, const struct node *from, uint32_t to, struct shaping *shaping)
+{
+	const struct rule_state *state = context;
+	const struct fault_rule *rule = state->settings;
+	if (!state->open || picks_single_messages(rule) || !means(from->world, &rule->from, from->id) ||
+		!means(from->world, &rule->to, to)) {
+		return;
+	}
+	if (rule->action == RULE_DELAY) {
+		shaping->delay_ns = sim_time_add(shaping->delay_ns, rule->delay_ns);
+	} else if (rule->action == RULE_HOLD && has_kind(rule, MESSAGE_REPLY)) {
+		shaping->not_before_ns = later_of(shaping->not_before_ns, rule->release_ns);
+	} else if (rule->action == RULE_DROP && has_kind(rule, MESSAGE_REPLY)) {
+		shaping->dropped = state->by;
+	}
+}
+
 static void change(struct world *world, void *context, bool begins)
 {
 	struct rule_state *state = context;
@@ -569,7 +592,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 		state->crashed = arena_array(&world->arena, bool, world->n_validators);
 		state->acted = &world->faults_acted[index];
 	}
-	state->shaper = (struct shaper){.shape = shape, .context = state};
+	state->shaper = (struct shaper){.shape = shape, .context = state, .foresee = foresee};
 	snprintf(state->by, sizeof(state->by), "by rule %u (faults.%u)", index, index);
 	snprintf(state->begins, sizeof(state->begins), "rule %u begins", index);
 	snprintf(state->ends, sizeof(state->ends), "rule %u ends", index);

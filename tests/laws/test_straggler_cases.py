@@ -73,9 +73,35 @@ class Replies(unittest.TestCase):
     def test_a_client_without_consensus_waits(self):
         self.assertGreater(latencies_ms(PARCELS | {"protocol": "none", "faults": [SLOW]})[3], 400)
 
+    def test_replies_cross_a_slow_link(self):
+        """The second reply is sent after 40 ms, and is given two delays of 10 + 30 ms."""
+        far = {"to_nodes": [3], "delay": "30 ms"}
+        for fault in far | {"kind": "slow-link"}, far | {"kind": "rule", "action": "delay"}:
+            self.assertEqual(latencies_ms(PARCELS | {"faults": [SLOW, fault]})[3], 120, fault)
+
+    def test_replies_take_the_fastest_links(self):
+        """Two of the three other validators have fast links to validator 3."""
+        far = {"kind": "slow-link", "from_nodes": [1], "to_nodes": [3], "delay": "300 ms"}
+        self.assertEqual(latencies_ms(PARCELS | {"faults": [SLOW, far]})[3], 60)
+
+    def test_a_rule_holds_replies_back(self):
+        """Item 3 arrives at 2 s at the latest."""
+        for action in {"action": "hold"}, {"action": "drop"}:
+            faults = [SLOW | {"delay": "1 ns"}, {"kind": "rule", "to_nodes": [3], "until": "10 s"} | action]
+            self.assertGreater(latencies_ms(PARCELS | {"faults": faults})[3], 7000, action)
+
+    def test_a_pause_may_begin_at_any_moment(self):
+        """Validator 3 hears of each commit 200 ms late. Its client must not wait for a pause that begins meanwhile."""
+        late = {"kind": "rule", "action": "delay", "to_nodes": [3], "view": 0, "delay": "200 ms"}
+        arrived_s = Study(PARCELS).table("decisions")[3]["arrived_s"]
+        for after_ms in 35, 45, 55, 65, 130, 230:
+            pause = {"kind": "pause", "nodes": [3], "from": f"{arrived_s + after_ms / 1000:.3f} s", "lasts": "5 s"}
+            self.assertLess(latencies_ms(PARCELS | {"faults": [late, pause]})[3], 2 * after_ms + 20, after_ms)
+
     def test_a_straggler_changes_no_other_client(self):
-        """Validator 3 is far away. Its client takes the replies of others only if this validator is slowed down."""
-        far = {"kind": "slow-link", "to_nodes": [3], "delay": "100 ms"}
+        """Validator 3 gets the messages of view 0 late, but not the replies. Its client takes the replies of
+        others only if this validator is slowed down."""
+        far = {"kind": "rule", "action": "delay", "to_nodes": [3], "view": 0, "delay": "100 ms"}
         sources = PARCELS | {"validators": 6, "voters": 4}
         barely = {"kind": "slow-node", "delay": "1 ns"}
         for fault, latency_ms in [(barely | {"nodes": [5]}, 140), (barely | {"nodes": [2]}, 140),
@@ -100,6 +126,14 @@ class Workloads(unittest.TestCase):
         study = Study(PARCELS | {"workload": {"kind": "uptime", "websites": 2, "interval": "1 s"}, "faults": [SLOW],
                                  "record": ["sites"], "stop": {"items": 16}})
         self.assertEqual([site["checks"] for site in study.table("sites")], [8, 8])
+
+    def test_uptime_counts_a_check_whose_replies_precede_a_pause(self):
+        uptime = PARCELS | {"workload": {"kind": "uptime", "websites": 1, "interval": "1 s"},
+                            "record": ["sites", "decisions"]}
+        late = {"kind": "rule", "action": "delay", "to_nodes": [3], "view": 0, "delay": "200 ms"}
+        decided_s = Study(uptime).table("decisions")[3]["decided_s"]
+        pause = {"kind": "pause", "nodes": [3], "from": f"{decided_s + .01:.3f} s", "lasts": "2 s"}
+        self.assertEqual([site["checks"] for site in Study(uptime | {"faults": [late, pause]}).table("sites")], [8])
 
     def test_a_training_with_one_narrow_link(self):
         training = {"validators": 7, "protocol": "pbft", "workload": {"kind": "fltrain", "data": "synthetic",
