@@ -7,7 +7,7 @@ import subprocess
 import sys
 import tempfile
 
-SOURCE, PROGRAM = map(pathlib.Path, sys.argv[1:3])
+SOURCE, PROGRAM = (pathlib.Path(word).resolve() for word in sys.argv[1:3])
 PAGE = (SOURCE / "docs/validation/bft-smart-and-etcd.md").read_text()
 
 
