@@ -54,7 +54,7 @@ static size_t print_own_lines(const char *own, const char *other, char side)
 		}
 	}
 	if (n_own > LINES_SHOWN) {
-		printf("  %c has %zu more such lines.\n", side, n_own - LINES_SHOWN);
+		printf("  %c has %zu more lines that the other version does not have.\n", side, n_own - LINES_SHOWN);
 	}
 	return n_own;
 }
@@ -65,7 +65,7 @@ bool print_changed_source(const struct diff *diff, const char *const paths[2], c
 	char *b = read_source(&diff->sides[1], paths[1], setting->values[1].all[0]);
 	const bool has_both = a != NULL && b != NULL;
 	if (has_both) {
-		puts("the code in Python has changed");
+		puts("the Python code has changed");
 		const size_t n_in_a = print_own_lines(a, b, 'A');
 		if (n_in_a + print_own_lines(b, a, 'B') == 0) {
 			puts("  Both sources have the same lines, so the change is in the data that the code uses.");

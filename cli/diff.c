@@ -33,7 +33,8 @@ static int report(const struct changes *changes, const char *const *paths, bool 
 	if (has_equal_numbers(diff)) {
 		printf("%s and %s have equal numbers\n", paths[0], paths[1]);
 	} else if (!diff_passes(diff) && diff->n_differing == 0 && diff->n_pairs > diff_n_failed(diff)) {
-		puts("The sweeps differ in their runs or order: --common accepts this.");
+		puts(
+			"The common runs agree, but a file has additional runs or a different order. Add --common to accept this.");
 	}
 	if (changes->first != NULL) {
 		first_difference_print(changes->first, diff, paths);

@@ -106,7 +106,7 @@ void print_some(const char *const *names, size_t n)
 static void print_also(const char *const *names, size_t n)
 {
 	if (n > 0) {
-		fputs("also ", stdout);
+		fputs("also changed: ", stdout);
 		print_some(names, n);
 		putchar('\n');
 	}
@@ -189,10 +189,10 @@ static void print_setting(const struct changes *changes, const struct diff_setti
 		}
 	}
 	if (key_names_rules(setting->key)) {
-		puts(" (off: later corrections apply; see docs/upgrading.md)");
+		puts(" (off means that the corrections made after that version apply; see docs/upgrading.md)");
 		return;
 	}
-	puts(setting->is_stated ? "" : " (not stated)");
+	puts(setting->is_stated ? "" : " (a default or automatic value)");
 }
 
 /* Unstated changes usually follow from the stated ones. Without these, they are changed defaults, and get their values.
@@ -217,7 +217,7 @@ static void print_settings(const struct changes *changes)
 	}
 	print_also(others, n_others);
 	if (versions_differ && diff->n_differing > 0 && changes->paths != NULL) {
-		puts("A correction between the versions may change numbers: see docs/upgrading.md.");
+		puts("A correction between the two versions of synod may explain the differences: see docs/upgrading.md.");
 	}
 }
 
@@ -236,12 +236,12 @@ static void print_causes(const struct changes *changes)
 	}
 	print_settings(changes);
 	for (const struct diff_unit *unit = diff->units; unit < diff->units + diff->n_units; unit++) {
-		printf("%s, column %s: the attribute `unit` is \"%s\" in A and \"%s\" in B\n", unit->table,
+		printf("In the table `%s`, the unit of %s is \"%s\" in A and \"%s\" in B\n", unit->table,
 			unit->columns[0]->name, excerpt(unit->columns[0]->unit).text, excerpt(unit->columns[1]->unit).text);
 	}
 	for (size_t s = 0; s < 2; s++) {
 		if (diff->sides[s].uncompared.n > 0) {
-			printf("Only %c has ", "AB"[s]);
+			printf("These tables or columns are not compared, because only %c has them: ", "AB"[s]);
 			print_some(diff->sides[s].uncompared.all, diff->sides[s].uncompared.n);
 			puts(".");
 		}
@@ -268,7 +268,7 @@ static void print_lone_points(const struct diff *diff, size_t s)
 	while (point->partner != NULL) {
 		point++;
 	}
-	printf("only in %c: ", "AB"[s]);
+	printf("Sweep points that only %c has: ", "AB"[s]);
 	diff_print_point(side, point, stdout);
 	if (n > 1) {
 		printf(" and %zu more", n - 1);
@@ -501,10 +501,11 @@ static void print_kpis(const struct changes *changes)
 	const struct diff *diff = &changes->diff;
 	if (changes->chance.n_tests > 0) {
 		printf(
-			"%zu of %zu means differ by more than chance explains (Welch, Holm, 5 %%). With few runs, even large changes can go unnoticed.\n",
+			"%zu of %zu means differ by more than chance explains (Welch's t-test with Holm's correction, at the 5 %% level). With few runs, even large changes can go unnoticed.\n",
 			changes->chance.n_beyond, changes->chance.n_tests);
 	} else if (diff->has_other_seeds && diff->n_kpis > 0) {
-		printf("The seeds differ, and a test against chance needs %d replications.\n", CHANCE_RUNS_MIN);
+		printf("The seeds differ, so the changes may be due to chance. Testing this needs at least %d replications.\n",
+			CHANCE_RUNS_MIN);
 	}
 	double largest = 0;
 	for (size_t i = 0; i < diff->n_kpis; i++) {
@@ -517,7 +518,8 @@ static void print_kpis(const struct changes *changes)
 	if (largest >= LAST_DIGITS) {
 		print_kpi_table(changes);
 	} else if (diff->n_kpis > 0) {
-		printf("KPIs differ by a relative %.2g at most: see --tolerance.\n", largest);
+		printf("The largest relative difference in any KPI is only %.2g. Use --tolerance to accept such differences.\n",
+			largest);
 	} else if (has_kpis) {
 		puts(diff->rules.has_tolerance ? "No KPI differs by more than the tolerance." : "No KPI differs.");
 	}
@@ -538,7 +540,7 @@ static void print_claims(const struct claims claims[2])
 		}
 	}
 	if (claims[0].n > 0 && n_changed == 0) {
-		puts("No claim has another result.");
+		puts("Every claim keeps its result.");
 	}
 }
 
@@ -597,7 +599,7 @@ void changes_print(const struct changes *changes, bool with_counts)
 	print_kpis(changes);
 	print_claims(changes->claims);
 	for (size_t i = 0; i < diff->n_tables && !diff->has_other_seeds; i++) {
-		printf("first in `%s`: ", diff->tables[i].name);
+		printf("First difference in the table `%s`: ", diff->tables[i].name);
 		changes_print_cell(&diff->tables[i]);
 	}
 }

@@ -39,8 +39,8 @@ TEST(the_changed_claim_is_named)
 	expect("head -n 2 said", 0, "t.csv has changed.\n6 of 6 common runs differ.\n");
 	expect("sed -n 5p said | tr -s ' '", 0, "mae 3 of 3 0 5 aggregator=mean\n");
 	expect("cat said", 0,
-		"\nA claim changes from supported to contradicted: The mean is exact.\nfirst in `runs`: run 3, mae: ");
-	expect("cat said", 0, "\nfirst in `decisions`: run 0, row 0, ");
+		"\nA claim changes from supported to contradicted: The mean is exact.\nFirst difference in the table `runs`: run 3, mae: ");
+	expect("cat said", 0, "\nFirst difference in the table `decisions`: run 0, row 0, ");
 	expect("cat said", 0, "r.h5: not reproduced, since a number differs\nRestore t.csv");
 }
 
@@ -65,7 +65,7 @@ TEST(a_row_counts_only_the_runs_of_its_point)
 TEST(claims_may_stand)
 {
 	run_and_change("", "12.001");
-	expect("$SYNOD verify r.h5 -q", 1, "\nNo claim has another result.\n");
+	expect("$SYNOD verify r.h5 -q", 1, "\nEvery claim keeps its result.\n");
 }
 
 TEST(a_part_has_no_claims_to_compare)
@@ -92,8 +92,8 @@ TEST(a_reversed_sweep_has_common_runs)
 		"{validators: 4, protocol: none, workload: kv, record: [transactions], sweep: {stop.items: [9000, 3, 5000]}}");
 	expect("$SYNOD run a.yaml -q -o a.h5 && $SYNOD run a.yaml -q -o b.h5 --set 'sweep={stop.items: [5000, 3, 9000]}'",
 		0, NULL);
-	expect(
-		"$SYNOD diff a.h5 b.h5", 1, "0 of 3 common runs differ.\nThe sweeps differ in their runs or order: --common");
+	expect("$SYNOD diff a.h5 b.h5", 1,
+		"0 of 3 common runs differ.\nThe common runs agree, but a file has additional runs or a different order. Add --common");
 	expect("$SYNOD diff a.h5 b.h5 --common", 0, "a.h5 and b.h5 have equal numbers\n");
 	expect(
 		"$SYNOD run a.yaml -q -o c.h5 --set stop.items=3 --set seed=2 --set replications=10 && $SYNOD diff a.h5 c.h5 --json",
