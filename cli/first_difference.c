@@ -172,32 +172,32 @@ static const char *caveat_of(const struct first_difference *first)
 		return "";
 	}
 	if (first->lacks_input) {
-		return "A script or table has changed since its result was made, so the traces may lack a difference.";
+		return "A script or data file has changed or disappeared since the result was made, so the repeated runs may not show the original difference.";
 	}
 	if (first->has_earlier) {
-		return "This is the first difference in the data. An earlier step differs too, which may use all rows of a table.";
+		return "This is the first difference in the input data. The runs already differ at an earlier step, possibly because that step uses all rows of the data file.";
 	}
 	if (a->is_data && is_number && first->is_in_trace) {
 		return "";
 	}
 	if (first->has_other_data && first->is_in_trace) {
-		return "Models, attacks and defaults may use all rows of a changed table, so the cause may lie in another row.";
+		return "A data file has changed. Models, attacks and defaults may use all of its rows, so the cause may be in the row of another item.";
 	}
 	if (strstr(a->step, "attacked") != NULL && (a->has_probing_attack || b->has_probing_attack)) {
-		return "An attack tries the scorer and the aggregator, so a change in either also shows first in its report.";
+		return "An attack chooses its values by testing them against the scorer and the aggregator, so a change in either of these can appear first in the attacker's report.";
 	}
 	if (a->has_validation || b->has_validation) {
-		return "Traces omit the values within the rounds of `validation`, where the cause may lie.";
+		return "The cause may also be in the values within the rounds of `validation`, which traces do not record.";
 	}
 	if (a->has_rewards || b->has_rewards) {
-		return "Traces omit rewards, where the cause may lie.";
+		return "The cause may also be in the rewards, which traces do not record.";
 	}
 	if (first->has_tolerance && !is_number) {
-		return "With a tolerance, the contents of messages are not compared, where the cause may lie.";
+		return "The cause may also be in the contents of messages, which are not compared with --tolerance.";
 	}
 	return first->is_in_trace
 		? ""
-		: "Traces omit what only a KPI computes, such as the calls of the aggregator for `shift`.";
+		: "The cause may be in a value that is computed only for a KPI, such as the extra call of the aggregator for `shift`. Traces do not record these values.";
 }
 
 static void print_event(const struct event_words *event, char side)
@@ -220,14 +220,15 @@ static void print_place(const struct first_difference *first)
 		printf(" (%" PRId64 " in B)", first->runs[1]);
 	}
 	if (first->parting.n_numbers == 0) {
-		puts(" first differs in these events. If their times differ, the other run lacks the earlier one.");
+		puts(
+			" first differs at the following events. If their times differ, the earlier event is missing or comes later in the other run.");
 		print_event(&first->events[0], 'A');
 		print_event(&first->events[1], 'B');
 		return;
 	}
 	printf(" first differs at %.12g ms: item %.0f, ", event->time_s * 1000, event->item);
 	if (first->parting.n_numbers > 1) {
-		printf("number %" PRIu64 " in ", first->parting.number_i);
+		printf("component %" PRIu64 " of ", first->parting.number_i);
 	}
 	const char *relation = event->is_of_sender ? " of " : " at ";
 	printf("the %s%s%s: ", event->step, event->node[0] == '\0' ? "" : relation, event->node);
@@ -256,9 +257,9 @@ static void print_helpful_tables(const struct diff *diff)
 		lacks_one |= id == TABLE_NONE || results_schema(file, id) == NULL;
 	}
 	if (lacks_one) {
-		fputs("With `record: [", stdout);
+		fputs("To locate the difference more exactly, run both scenarios with `record: [", stdout);
 		print_some(tables, n);
-		puts("]`, both files would show more of the place.");
+		puts("]`.");
 	}
 }
 
@@ -266,24 +267,27 @@ void first_difference_print(const struct first_difference *first, const struct d
 {
 	putchar('\n');
 	if (diff->has_other_seeds) {
-		puts("The seeds differ, so the runs part at their first random number.");
+		puts("The seeds differ, so the runs diverge at their first random number.");
 		return;
 	}
 	for (size_t s = 0; s < 2; s++) {
 		if (first->lacks_versions[s]) {
-			printf("Run %" PRId64 " of %s cannot be repeated without the versions that its code needs.\n",
+			printf("Run %" PRId64
+				   " of %s cannot be repeated, because its code needs other versions of the installed software.\n",
 				first->runs[s], paths[s]);
 		} else if (!first->repeats[s]) {
-			printf("Run %" PRId64
-				   " of %s cannot be repeated. It needs its own version of synod and of any module, its own scripts "
-				   "and data in its folder, and `--allow-external` for any program.\n",
+			printf(
+				"Run %" PRId64
+				" of %s cannot be repeated. This needs the original versions of synod and of any modules, the original "
+				"scripts and data in the current folder or next to the result, and `--allow-external` for external programs.\n",
 				first->runs[s], paths[s]);
 		}
 	}
 	if (first->is_in_trace) {
 		print_place(first);
 	} else if (first->repeats[0] && first->repeats[1]) {
-		printf("The traces of run %" PRId64 " show no place: its events, reports, scores and aggregates are equal.\n",
+		printf("The traces of run %" PRId64
+			   " show no difference: its events, reports, scores and aggregates are equal.\n",
 			first->runs[0]);
 	}
 	if (caveat_of(first)[0] != '\0') {
@@ -292,9 +296,9 @@ void first_difference_print(const struct first_difference *first, const struct d
 	if (first->table != NULL) {
 		printf("The recorded tables first differ in `%s`: ", first->table->name);
 		changes_print_cell(first->table);
-		puts("Tables lack the order of events, so this may follow from a difference in another item or step.");
+		puts("Tables do not record the order of events, so this may follow from a difference in another item or step.");
 	} else if (!first->is_in_trace) {
-		puts("No recorded table shows the place.");
+		puts("No recorded table shows where the runs diverge.");
 	}
 	if (!first->is_in_trace) {
 		print_helpful_tables(diff);
