@@ -5,10 +5,11 @@
 
 static const struct option_spec options[] = {
 	{"--common", NULL, NULL,
-		"exit with status 0 if the common runs are equal, even if a file has further runs or another order"},
+		"exit with status 0 if the common runs are equal, even if a file has additional runs or a different order"},
 	TOLERANCE_OPTION,
 	CHANGES_JSON_OPTION,
-	{"--first", NULL, NULL, "repeat a differing run of both files, and print the first event or value that differs"},
+	{"--first", NULL, NULL,
+		"simulate a differing run from each file again, and print the first event or value that differs"},
 	{0},
 };
 
@@ -79,11 +80,12 @@ const struct command command_diff = {
 	.usage = "A.h5 B.h5 [--common] [--tolerance REL[,ABS]] [--json] [--first]",
 	.example =
 		"  synod diff old.h5 new.h5\n"
-		"      The first lines name the possible causes as `A -> B`: versions, input files, and the settings that the "
-		"scenarios state differently. Other settings follow after `also`, and `(not stated)` marks a default or an automatic value. "
+		"      Here, old.h5 is called A and new.h5 is called B. The first lines show the possible causes as `A -> B`: "
+		"versions, input files, and the settings that the two scenarios set differently. Further settings, such as "
+		"automatic values that depend on these, follow after `also changed`. "
 		"In a sweep, each row of the table describes only the point where that KPI changes most.\n"
 		"  synod diff old/a.h5 b.h5 --first\n"
-		"      The folder old/ has the scripts and data of a.h5, as in its unpacked archive.\n"
+		"      Finds where the runs diverge. The original scripts and data of a.h5 are in old/, as in an unpacked archive.\n"
 		"  synod diff sweep.h5 part.h5 --common && echo reproduced\n"
-		"      Common runs have the same point and replication in both files.\n",
+		"      Requires only the common runs to be equal: those with the same sweep point and replication in both files.\n",
 };

@@ -5,12 +5,12 @@
 #include <stdlib.h>
 
 static const struct option_spec options[] = {
-	{"--output", "-o", "ARCHIVE.zip", "the archive (default: FILE.zip beside FILE.h5)"},
+	{"--output", "-o", "ARCHIVE.zip", "the archive to write (default: FILE.zip next to FILE.h5)"},
 	{"--source", NULL, "PATH",
-		"the C file of a module, or the folder with its C files (default: NAME.c, or else the folder NAME; repeatable, in the order of the modules)"},
+		"the source code of a module that the result used: a C file, or a folder with C files (default: NAME.c, or else the folder NAME; repeat it for each module, in their order)"},
 	{"--figures", NULL, "FOLDER",
-		"the folder with the figures that `synod plot` has drawn from this result (repeatable)"},
-	{"--add", NULL, "FILE", "another file that an external program needs (repeatable)"},
+		"include the figures in this folder that `synod plot` has drawn from this result (repeatable)"},
+	{"--add", NULL, "FILE", "include another file, such as one that an external program needs (repeatable)"},
 	FORCE_OPTION,
 	{0},
 };
@@ -42,5 +42,5 @@ const struct command command_pack = {
 	.usage = "FILE.h5 [-o ARCHIVE.zip] [--figures FOLDER]... [--source PATH]... [--add FILE]... [--force]",
 	.example = "  synod pack results/demo.h5 -o demo.zip\n"
 			   "  synod verify demo.zip\n"
-			   "      what a reviewer does with it\n",
+			   "      A reviewer runs the second command to repeat the runs and compare their numbers.\n",
 };

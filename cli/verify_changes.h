@@ -8,7 +8,7 @@
 #define TOLERANCE_OPTION \
 	{ \
 		"--tolerance", NULL, "REL[,ABS]", \
-			"let real numbers differ by this share, or by this amount; 1e-9,1e-12 accepts other last digits" \
+			"accept real numbers that differ by at most the fraction REL or the amount ABS; 1e-9,1e-12 allows for rounding errors" \
 	}
 #define CHANGES_JSON_OPTION \
 	{ \

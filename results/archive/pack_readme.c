@@ -33,8 +33,8 @@ char *pack_readme(const struct packed *packed)
 	FILE *out = must(open_memstream(&text, &n_bytes));
 	snprintf(file, sizeof(file), "%s.h5", packed->name);
 	fprintf(out,
-		"This archive contains the results of %llu simulated run%s, and the files that repeat them.\n"
-		"synod %s (%s), a simulator of consensus protocols, produced them.\n\n"
+		"This archive contains the results of %llu simulated run%s, and the files needed to repeat them.\n"
+		"They were produced by synod %s (%s), a simulator of consensus protocols.\n\n"
 		"CHECK THE RESULTS\n\n"
 		"This command runs all simulations again and compares all numbers%s:\n\n    synod verify ",
 		(unsigned long long)packed->n_runs, packed->n_runs == 1 ? "" : "s", header->synod_version, header->source,
@@ -45,11 +45,11 @@ char *pack_readme(const struct packed *packed)
 	if (has_code) {
 		fputs("The archive contains code that this command runs. Read the code first.\n\n", out);
 	}
-	fputs("The same by hand, in the folder of this file:\n\n", out);
+	fputs("To check the result file of the unpacked archive instead, run this in the folder of this README:\n\n", out);
 	snprintf(file, sizeof(file), "%s.h5", packed->name);
 	print_commands(out, packed, file);
 	if (!has_code) {
-		fputs("\nWith another seed, this shows whether the results and claims depend on chance:\n\n"
+		fputs("\nTo see whether the results and claims depend on chance, run the scenario with another seed:\n\n"
 			  "    synod run scenario.yaml --set seed=SEED\n",
 			out);
 	}
@@ -72,8 +72,9 @@ char *pack_readme(const struct packed *packed)
 		fprintf(out, "    %-20s  the source code of a module, which extends synod\n", file);
 	}
 	if (packed->programs[0] != '\0') {
-		fprintf(
-			out, "\nPROGRAMS\n\nThe simulations also need these programs of your computer:\n\n%s", packed->programs);
+		fprintf(out,
+			"\nPROGRAMS\n\nThe simulations also need these programs, which must be installed on your computer:\n\n%s",
+			packed->programs);
 	}
 	fclose(out);
 	return text;

@@ -129,7 +129,7 @@ static int run_there(const struct unpacked *archive, const char *command, const 
 	free(arguments);
 	if (status == PROGRAM_LATE) {
 		archive->program->complain(
-			"%s is not verified after %g s: --for allows more time", archive->request->path, archive->limit_s);
+			"%s is not verified after %g s: allow more time with --for", archive->request->path, archive->limit_s);
 	}
 	return status;
 }

@@ -29,7 +29,7 @@ TEST(an_archive_has_a_time_limit)
 	write_file("slow.lua", "function request() for _ = 1, 1e5 do end end");
 	expect(
 		"$SYNOD run mine.yaml -q --set protocol=slow.lua --set stop.time=1s -o slow.h5; $SYNOD pack slow.h5", 0, NULL);
-	expect("$SYNOD verify slow.zip --for 1ms", 3, "slow.zip is not verified after 0.001 s: --for allows more time");
+	expect("$SYNOD verify slow.zip --for 1ms", 3, "slow.zip is not verified after 0.001 s: allow more time with --for");
 	expect("$SYNOD verify slow.zip --for 5min", 0, "reproduced");
 	expect("$SYNOD verify slow.h5 --for 5min", 2, "only to archives");
 }
