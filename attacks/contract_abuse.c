@@ -15,24 +15,32 @@
 		.prevented_by = prevented_by_, \
 	}
 
-PREVENTED_MISCONDUCT(re_rate, "re-rate", "rate_once", "rates its own workers' finished jobs repeatedly (jobs)",
+PREVENTED_MISCONDUCT(re_rate, "re-rate", "rate_once",
+	"inflates its own workers' reputation by rating their finished jobs repeatedly (`jobs` workload)",
 	"which jobs its workers have finished. The attacker gives each of these jobs five more ratings of 100");
 PREVENTED_MISCONDUCT(pay_regardless, "pay-regardless", "pay_by_quality",
-	"the attacker's workers submit worthless results in a tenth of the time (jobs)",
+	"submits worthless results: the attacker's workers spend only 10 % of the normal time on a job, and "
+	"expect to be paid anyway (`jobs` workload)",
 	"that results are paid without a check");
 PREVENTED_MISCONDUCT(late_submit, "late-submit", "hold_deadlines",
-	"the attacker's workers claim up to five jobs at once and finish late (jobs)", "that deadlines are not enforced");
+	"misses deadlines: the attacker's workers claim up to five jobs at once, and finish them late "
+	"(`jobs` workload)",
+	"that deadlines are not enforced");
 PREVENTED_MISCONDUCT(no_refund, "no-refund", "refunds",
-	"the attacker's workers claim jobs, do nothing, and request the escrow after the deadline (jobs)",
+	"seeks payment without working: the attacker's workers claim jobs, do nothing, and request the "
+	"escrowed money after the deadline (`jobs` workload)",
 	"that requesters get no refund");
-PREVENTED_MISCONDUCT(self_rate, "self-rate", "rate_others", "gives its own workers' results a rating of 100 (jobs)",
-	"which worker produced a result");
+PREVENTED_MISCONDUCT(self_rate, "self-rate", "rate_others",
+	"gives the results of its own workers the top rating of 100 (`jobs` workload)", "which worker produced a result");
 PREVENTED_MISCONDUCT(whitewash, "whitewash", "registration_fee",
-	"the attacker's workers do the least work that is accepted, and register under a new name once their "
-	"reputation is too low (jobs)",
+	"escapes a bad reputation: the attacker's workers do the least work that is still accepted, and "
+	"register under a new name once their reputation is too low (`jobs` workload)",
 	"its workers' reputation");
 MISCONDUCT_WITH(lazy, "lazy", "skips the work", NULL,
-	"the attacker's workers do not compute their results, and save the effort (jobs)",
+	"skips the work: the attacker's workers submit results without computing them, which saves them the "
+	"cost (`jobs` workload)",
 	"nothing of the right result. `lazy_by` says what the workers submit");
-MISCONDUCT(skip_check, "skip-check", "confirms results without recomputing them, and saves the effort (jobs)",
+MISCONDUCT(skip_check, "skip-check",
+	"approves the workers' results without recomputing them, which saves the cost of the check (`jobs` "
+	"workload)",
 	"the submitted result. With `spot-check` the attacker is still paid; with `challenge` it disputes nothing");

@@ -160,20 +160,22 @@ void PRECISE(mimic_craft)(const void *settings, const struct craft_view *view, s
 static const struct param mimic_params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_mimic),
 	{PARAM(INT, "row", struct attack_mimic, row), .max = SIM_NODES_MAX, .fallback = "0", .when = "pick = fixed",
-		.help = "number of the copied participant among the honest ones, from 0; larger numbers start again from the "
-				"first"},
+		.help = "index of the honest participant that the attackers copy, counted from 0 among the honest "
+				"participants. An index that is too large wraps around"},
 	{PARAM(CHOICE, "pick", struct attack_mimic, pick), .choices = "fixed|farthest|direction", .fallback = "fixed",
-		.help =
-			"fixed: always the same participant; farthest: for each item, the honest participant farthest "
-			"from the honest mean; direction: the one that lies farthest along the direction of the largest variance during the warm-up (Karimireddy and others 2022)"},
+		.help = "how the attackers choose the honest participant to copy. `fixed` always copies the one given by "
+				"`row`. `farthest` copies, for each item, the one farthest from the honest mean. `direction` "
+				"estimates the direction of largest variance during `warmup`, and copies the one that lies farthest "
+				"along it (Karimireddy et al. 2022)"},
 	{PARAM(INT, "warmup", struct attack_mimic, warmup), RANGE(1, 1e9), .fallback = "1", .when = "pick = direction",
-		.help = "number of items or rounds after which the copied participant stays the same"},
+		.help = "number of items or training rounds that the attackers observe in order to choose a participant to "
+				"copy. After that, their choice is fixed"},
 	PARAM_END,
 };
 
 const struct attack attack_mimic = {
 	.plugin = {PLUGIN("mimic", mimic_params, struct attack_mimic),
-		.summary = "all colluders copy the prediction of one honest participant",
+		.summary = "all attackers copy the prediction of the same honest participant",
 		.facts =
 			"depends on the order of reports, depends on the order of classes if pick != fixed, replaces earlier lies",
 		.finish = attack_finish},
@@ -213,14 +215,15 @@ static const struct param free_rider_params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_free_rider),
 	{PARAM(CHOICE, "copies", struct attack_free_rider, copies), .choices = "participant|decision",
 		.fallback = "participant",
-		.help = "participant: the k-th attacker copies the k-th honest participant; decision: all attackers copy the "
-				"latest accepted decision; until there is one, they send their own predictions"},
+		.help = "what the attackers copy. With `participant`, the k-th attacker copies the prediction of the k-th "
+				"honest participant. With `decision`, all attackers copy the most recent decision, and send their "
+				"own predictions until the first decision exists"},
 	PARAM_END,
 };
 
 const struct attack attack_free_rider = {
 	.plugin = {PLUGIN("free-rider", free_rider_params, struct attack_free_rider),
-		.summary = "copies another participant's prediction or the latest decision",
+		.summary = "avoids work by copying another participant's prediction, or the most recent decision",
 		.facts =
 			"depends on the order of reports if copies = participant, replaces earlier lies if copies = participant, "
 			"remembers items if copies = decision",

@@ -19,15 +19,15 @@ static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_dissensus),
 	{PARAM(REAL, "epsilon", struct attack_dissensus, epsilon), .max = 1e9, .fallback = "1",
 		.facts = "cancels the mixing",
-		.help =
-			"strength of the attack; under the mean, 1 cancels a validator's mixing, and more drives it away from its "
-			"peers"},
+		.help = "strength of the attack. If validators aggregate with the mean, 1 exactly cancels the influence of a "
+				"validator's honest neighbours, and larger values push the validator away from them"},
 	PARAM_END,
 };
 
 const struct attack attack_dissensus = {
 	.plugin = {PLUGIN("dissensus", params, struct attack_dissensus),
-		.summary = "sends each honest peer the value that cancels the pull of its other peers",
+		.summary = "keeps peers from converging in decentralized learning: it sends each honest neighbour a value "
+				   "that cancels the influence of that neighbour's other peers",
 		.idle = "lowest|highest|within", .facts = "needs an exchange", .finish = attack_finish},
 	.knows =
 		"each peer's own value, the values that this peer has received, and its weights. Colluders coordinate. The "

@@ -60,16 +60,15 @@ NEEDS(lying_leader_needs, NEEDS_PROPOSALS | NEEDS_TRUST);
 
 static const struct param equivocate_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_split),
-	GROUPS_PARAM(
-		"groups of validators that get conflicting proposals, such as [[1], [2, 3]]; the first "
-		"group and validators without a group get the true proposal; unset: the validators that do not attack, in two "
-		"halves") PARAM_END,
+	GROUPS_PARAM("groups of validators that receive conflicting proposals, such as [[1], [2, 3]]. The first group and "
+				 "any unlisted validators receive the original proposal. If unset, the honest validators are split "
+				 "into two halves") PARAM_END,
 };
 
 const struct attack attack_equivocate = {
 	.plugin = {PLUGIN("equivocate", equivocate_params, struct attack_split),
-		.summary = "sends a different version of its proposals to each group of validators, and votes there for that "
-				   "version",
+		.summary = "sends conflicting proposals to different groups of validators, and sends each group votes for "
+				   "the proposal that this group received",
 		.finish = split_finish},
 	.knows = "the identity of all validators. The first group gets the true batch. The other groups get the same "
 			 "transactions in another order. If there is only one transaction, they get another waiting transaction "
@@ -82,13 +81,15 @@ const struct attack attack_equivocate = {
 
 static const struct param lying_leader_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_split),
-	GROUPS_PARAM("groups of validators that get conflicting log entries; validators without a group get the true "
-				 "entry; unset: each of the other validators gets a different entry") PARAM_END,
+	GROUPS_PARAM("groups of validators that receive conflicting log entries, such as [[1], [2, 3]]. Unlisted "
+				 "validators receive the original entry. If unset, every follower receives a different entry")
+		PARAM_END,
 };
 
 const struct attack attack_lying_leader = {
 	.plugin = {PLUGIN("lying-leader", lying_leader_params, struct attack_split),
-		.summary = "sends conflicting log entries to different followers while it leads", .finish = split_finish},
+		.summary = "sends conflicting log entries to different followers while it is the leader",
+		.finish = split_finish},
 	.knows = "the identity of all validators. Followers cannot detect the attack, because no message between "
 			 "followers identifies a batch. The conflicting entries are made as in `equivocate`",
 	.tamper = equivocate_tamper,
@@ -108,13 +109,15 @@ NEEDS(collude_needs, NEEDS_BATCH_VOTES);
 
 static const struct param collude_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_split),
-	GROUPS_PARAM("groups of validators that get votes for conflicting proposals; unset: each validator gets a vote for "
-				 "the proposal that the equivocator sent to that validator") PARAM_END,
+	GROUPS_PARAM("groups of validators that receive the attacker's votes for different, conflicting proposals. If "
+				 "unset, each validator receives a vote for the proposal that the equivocating leader sent to it")
+		PARAM_END,
 };
 
 const struct attack attack_collude = {
 	.plugin = {PLUGIN("collude", collude_params, struct attack_split),
-		.summary = "supports an equivocator: sends each validator a vote for the proposal that this validator received",
+		.summary = "helps an equivocating leader: it sends each validator a vote for whichever proposal that "
+				   "validator received",
 		.finish = split_finish},
 	.knows = "all messages of the run's equivocators. Without an equivocator, the attacker follows the protocol",
 	.tamper = collude_tamper,
@@ -134,7 +137,8 @@ NEEDS(double_vote_needs, NEEDS_SECOND_VOTES);
 
 const struct attack attack_double_vote = {
 	.plugin = {PLUGIN("double-vote", attack_who_params, struct attack_who),
-		.summary = "votes twice: for a second batch (PBFT), or for every candidate (Raft)",
+		.summary = "casts conflicting votes: in PBFT it also votes for a second batch, and in Raft it votes for "
+				   "every candidate",
 		.finish = attack_nodes_finish},
 	.knows = "its own votes. The second vote is for another version of the batch if an equivocator has made one, else "
 			 "for an unknown batch. Both votes go to the same validators",

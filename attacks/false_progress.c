@@ -19,7 +19,7 @@ NEEDS(false_ack_needs, NEEDS_ACKNOWLEDGEMENTS);
 static const struct param false_ack_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_false_ack),
 	{PARAM(INT, "ahead", struct attack_false_ack, ahead), RANGE(1, 1e15), .fallback = "1000", .unit = "entries",
-		.help = "number of entries that it acknowledges beyond the end of its log"},
+		.help = "number of log entries that the attacker acknowledges beyond the actual end of its log"},
 	PARAM_END,
 };
 
@@ -49,13 +49,14 @@ NEEDS(inflate_needs, NEEDS_TERMS);
 static const struct param inflate_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_inflate),
 	{PARAM(INT, "by", struct attack_inflate, by), RANGE(1, 4294967295.0), .fallback = "1", .unit = "terms",
-		.help = "difference between the term in the attacker's messages and its real term"},
+		.help = "amount that the attacker adds to its real term number in the messages that it sends"},
 	PARAM_END,
 };
 
 const struct attack attack_inflate_term = {
 	.plugin = {PLUGIN("inflate-term", inflate_params, struct attack_inflate),
-		.summary = "sends a higher term than its own in all messages to validators", .finish = attack_nodes_finish},
+		.summary = "claims a higher term number than its real one in all its messages to validators",
+		.finish = attack_nodes_finish},
 	.knows = "its own term. Receivers adopt the higher term, and a leader that receives a higher term steps down",
 	.tamper = inflate_tamper,
 	.needs = inflate_needs,

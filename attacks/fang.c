@@ -35,15 +35,16 @@ static void fang_craft(const void *settings, const struct craft_view *view, doub
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_fang),
 	{PARAM(REAL, "b", struct attack_fang, b), .flags = PARAM_EXCLUDE_MIN, RANGE(1, 1e9), .fallback = "2",
-		.help = "limit of the values: they lie between v, the smallest or largest honest prediction, and b v or v/b, "
-				"whichever is outside the honest range"},
+		.help = "factor that limits how far the attackers' values lie outside the honest range. If v is the smallest "
+				"or largest honest prediction, the values are drawn between v and either v * b or v / b, whichever "
+				"lies outside that range"},
 	PARAM_END,
 };
 
 const struct attack attack_fang = {
 	.plugin = {PLUGIN("fang", params, struct attack_fang),
-		.summary = "sends values just below the honest predictions if their mean is positive, else just above (Fang "
-				   "and others 2020)",
+		.summary = "attacks the trimmed mean and the median (Fang et al. 2020): it sends values just below all "
+				   "honest predictions if their mean is positive, and just above them if it is negative",
 		.facts = "treats each number alone, depends on chance, depends on the order of classes, replaces earlier lies",
 		.finish = attack_finish},
 	.knows = "all honest predictions before the attackers send theirs (rushing). Colluders coordinate. The attack "

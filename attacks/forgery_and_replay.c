@@ -47,14 +47,16 @@ NEEDS(forge_needs, NEEDS_CERTIFICATES);
 static const struct param forge_certificate_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_forge),
 	{PARAM(BOOL, "stale", struct attack_forge, stale), .fallback = "off",
-		.help = "off: claim signatures that do not exist; on: resend certificates of its own that are valid but "
-				"outdated"},
+		.help = "whether the attacker replays old certificates instead of forging new ones. With `off`, its "
+				"certificates claim signatures that do not exist. With `on`, it resends its own earlier "
+				"certificates, which are valid but outdated"},
 	PARAM_END,
 };
 
 const struct attack attack_forge_certificate = {
 	.plugin = {PLUGIN("forge-certificate", forge_certificate_params, struct attack_forge),
-		.summary = "attaches forged certificates to view changes, new views, checkpoints and states",
+		.summary = "attaches forged certificates to its view-change, new-view, checkpoint and state-transfer "
+				   "messages",
 		.finish = attack_nodes_finish},
 	.knows = "the message formats. The attacker does not have others' keys, so receivers reject the forged "
 			 "certificates (KPI `refused`). A false checkpoint counts as one vote, the attacker's own",
@@ -96,12 +98,13 @@ NEEDS(bend_needs, NEEDS_BENDING);
 static const struct param bend_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_split),
 	{PARAM(CHOICE, "how", struct attack_bend_certificate, how), .choices = "omit|older|split", .fallback = "omit",
-		.help = "omit: leave out the batches that it has prepared; older: send an earlier checkpoint instead of the "
-				"latest; split: "
-				"send the true certificate to the first group, and to the other groups in turn those of `omit` and "
-				"`older`"},
+		.help = "how the attacker weakens its certificates. `omit` leaves out the batches that it has prepared. "
+				"`older` sends an earlier checkpoint instead of the latest one. `split` sends the correct "
+				"certificate to the first of the `groups`, and alternates between `omit` and `older` for the other "
+				"groups"},
 	{PARAM(GROUPS, "groups", struct attack_split, groups),
-		.help = "split: the groups, such as [[1], [2, 3]]; unset: the validators that do not attack, in two halves"},
+		.help = "groups of validators that receive different certificates with `how: split`, such as [[1], [2, 3]]. "
+				"If unset, the honest validators are split into two halves"},
 	PARAM_END,
 };
 
@@ -152,15 +155,15 @@ NEEDS(campaign_needs, NEEDS_CAMPAIGNS);
 static const struct param campaign_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_campaign),
 	{PARAM(DURATION, "every", struct attack_campaign, every_ns), .flags = PARAM_EXCLUDE_MIN, .max = (double)SIM_NEVER,
-		.fallback = "100 ms", .help = "shortest time between two requests"},
+		.fallback = "100 ms", .help = "minimum time between two of the attacker's requests for a view change"},
 	{PARAM(INT, "ahead", struct attack_campaign, ahead), RANGE(1, 1e15), .fallback = "1", .unit = "views",
-		.help = "number of views from the current one to the requested one"},
+		.help = "how many views ahead of the current view the attacker's requested view lies"},
 	PARAM_END,
 };
 
 const struct attack attack_campaign = {
 	.plugin = {PLUGIN("campaign", campaign_params, struct attack_campaign),
-		.summary = "requests a new leader (a view change) again and again, although the leader works",
+		.summary = "keeps requesting a view change, although the current leader is working correctly",
 		.finish = attack_nodes_finish},
 	.knows =
 		"its own view. An honest validator could send the same requests, but would then stop voting in the view "
@@ -212,7 +215,8 @@ static const struct param replay_params[] = {
 
 const struct attack attack_replay = {
 	.plugin = {PLUGIN("replay", replay_params, struct attack_replay),
-		.summary = "sends its own old messages again to the same validators", .finish = attack_nodes_finish},
+		.summary = "replays its own old messages to the validators that originally received them",
+		.finish = attack_nodes_finish},
 	.knows = "copies of the last 256 messages that it has sent, unchanged",
 	.tamper = replay_tamper,
 	.memory_size = sizeof(struct replay_memory),

@@ -57,16 +57,19 @@ static void gradient_trains(const void *settings, struct local_attack *local)
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_gradient),
 	{PARAM(REAL, "epsilon", struct attack_gradient, epsilon), .max = 10, .fallback = "0.1",
-		.help =
-			"size of the shift, in the features' unit (dimweight: natural logs; readings: standard deviations, and categories do not move; fltrain: the model's inputs, which are standardised columns, or pixels from 0 to 1)"},
+		.help = "size of the perturbation of the input features. Its unit depends on the workload. In `dimweight`, "
+				"features are natural logarithms. In `readings`, the unit is a feature's standard deviation, and "
+				"categorical features stay unchanged. In `fltrain`, features are standardised columns, or pixels "
+				"from 0 to 1"},
 	NORM_PARAM(struct attack_gradient),
 	PARAM_END,
 };
 
 const struct attack attack_gradient = {
 	.plugin = {PLUGIN("gradient", params, struct attack_gradient), .when = "no part knows the truth",
-		.summary =
-			"shifts its observation along the gradient of its own predictor, so that the prediction rises; in training, shifts its rows so that their loss rises",
+		.summary = "fast gradient sign method (FGSM): perturbs the input of its own model along the gradient, so "
+				   "that its prediction rises. In federated training, it perturbs its training samples so that "
+				   "their loss rises",
 		.facts = "replaces earlier lies, barely moves rows by default, follows the gradient", .finish = attack_finish},
 	.knows = "its own observation, and its own trained predictor with the gradient; not the predictions of others. "
 			 "The attack replaces the results of attacks listed before it",

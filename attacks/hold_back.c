@@ -30,15 +30,18 @@ static bool hold_back_alter(const void *settings, const struct alter_view *view,
 static const struct param params[] = {
 	ATTACK_WHO_PARAMS(struct attack_hold_back),
 	{PARAM(INT, "given_to", struct attack_hold_back, given_to), .max = SIM_NODES_MAX, .fallback = "0",
-		.help = "number of validators that can download the gradient: the attacker, then the next ones by number"},
+		.help = "number of validators that can download the attacker's gradient. They are the attacker itself and "
+				"the validators that follow it by index"},
 	{PARAM(CHOICE, "digest", struct attack_hold_back, digest), .choices = "right|wrong", .fallback = "right",
-		.help = "wrong: the announced digest does not match the gradient"},
+		.help = "whether the hash (digest) that the attacker announces matches its gradient (`right`) or does not "
+				"(`wrong`)"},
 	PARAM_END,
 };
 
 const struct attack attack_hold_back = {
 	.plugin = {PLUGIN("hold-back", params, struct attack_hold_back),
-		.summary = "announces the digest of a gradient that few or no validators can download (fltrain)",
+		.summary = "withholds its gradient: it announces the gradient's hash, but lets few or no validators "
+				   "download the gradient itself (`fltrain` workload)",
 		.facts = "needs gradients", .finish = attack_finish},
 	.knows = "only what all validators know. If at most floor((n-1)/3) validators can download the gradient, the "
 			 "round leaves it out without delay. If more can, the gradient counts, and the others must fetch it from "

@@ -15,15 +15,17 @@ static double inflation_rewrite(const void *settings, const struct attack_view *
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_inflation),
 	{PARAM(REAL, "share", struct attack_inflation, share), RANGE(-1e9, 1e9), .fallback = "0.1",
-		.help = "share of the prediction that is added; negative: subtracted"},
+		.help = "relative amount by which the prediction is inflated: 0.1 adds 10 %, and a negative value lowers the "
+				"prediction"},
 	{PARAM(REAL, "offset", struct attack_inflation, offset), RANGE(-1e300, 1e300), .fallback = "0",
-		.help = "constant that is added besides the share, in the workload's unit (dimweight: kg)"},
+		.help = "constant that is added to the prediction after the relative increase `share`, in the workload's "
+				"unit (kg for `dimweight`)"},
 	PARAM_END,
 };
 
 const struct attack attack_inflation = {
 	.plugin = {PLUGIN("inflation", params, struct attack_inflation),
-		.summary = "adds to its prediction a share of that prediction and a constant",
+		.summary = "inflates its prediction by a given fraction, and adds a constant offset",
 		.facts = "takes slices, depends on the order of classes, lengthens gradients by default",
 		.finish = attack_finish},
 	.knows = "its own prediction; not those of others. The attack adds to the results of attacks listed before it",

@@ -26,13 +26,13 @@ void PRECISE(inner_product_craft)(const void *settings, const struct craft_view 
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_inner_product),
 	{PARAM(REAL, "epsilon", struct attack_inner_product, epsilon), .max = 1e9, .fallback = "0.1",
-		.help = "factor epsilon: all attackers send -epsilon times the honest mean"},
+		.help = "strength of the attack: all attackers send -epsilon times the mean of the honest predictions"},
 	PARAM_END,
 };
 
 const struct attack attack_inner_product = {
 	.plugin = {PLUGIN("inner-product", params, struct attack_inner_product),
-		.summary = "all colluders send -epsilon times the mean of the honest predictions",
+		.summary = "inner product manipulation: all attackers send -epsilon times the mean of the honest predictions",
 		.facts = "takes slices, treats each number alone, depends on the order of classes, replaces earlier lies",
 		.finish = attack_finish},
 	.knows = "all honest predictions before the attackers send theirs (rushing). Colluders coordinate. The attack "

@@ -25,8 +25,8 @@ void gradient_project(const struct attack_view *view, enum norm norm, double eps
 	{ \
 		PARAM(CHOICE, "norm", type, norm), \
 			.choices = "linf|l2", .fallback = "linf", \
-			.help = "what epsilon limits. linf: the shift of each feature; l2: the Euclidean length of the shift of " \
-					"all features" \
+			.help = "norm in which `epsilon` limits the perturbation. `linf` limits the change of each " \
+					"feature, and `l2` limits the Euclidean length of the whole perturbation" \
 	}
 
 #pragma GCC visibility pop

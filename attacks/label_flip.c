@@ -113,20 +113,23 @@ static bool label_flip_fits(void *settings, const struct attack_entry *entry, co
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_label_flip),
 	{PARAM(REAL, "share", struct attack_label_flip, share), .max = 1, .fallback = "1",
-		.help = "share of the attacker's training rows that are altered, chosen at random"},
+		.help = "fraction of the attacker's training samples whose labels are flipped; they are chosen at random"},
 	{PARAM(CHOICE, "how", struct attack_label_flip, how), .choices = "mirror|extreme", .fallback = "mirror",
-		.help = "mirror: reflect labels at their mean; extreme: replace each label by the smallest or the largest "
-				"one, whichever is farther away"},
+		.help = "how numeric labels are flipped. `mirror` reflects each label about the mean of the attacker's "
+				"labels. `extreme` replaces each label with the smallest or the largest label, whichever is farther "
+				"away"},
 	{PARAM(STRING, "source", struct attack_label_flip, source), .flags = PARAM_NONE, .fallback = "none",
-		.help = "the class whose rows are altered, as the data name it; none: all classes"},
+		.help = "class whose samples are relabelled, written as it appears in the data. With `none`, samples of all "
+				"classes are relabelled"},
 	{PARAM(STRING, "target", struct attack_label_flip, target), .flags = PARAM_NONE, .fallback = "none",
-		.help = "the class that these rows get; none: the k-th class becomes the k-th from the end"},
+		.help = "class that the relabelled samples are given. With `none`, the order of the classes is reversed, so "
+				"the first class becomes the last, the second becomes the second to last, and so on"},
 	PARAM_END,
 };
 
 const struct attack attack_label_flip = {
 	.plugin = {PLUGIN("label-flip", params, struct attack_label_flip), .when = "no part knows the truth",
-		.idle = "lowest|highest|within", .summary = "flips labels in the training rows that it contributes",
+		.idle = "lowest|highest|within", .summary = "flips the labels of its own training samples",
 		.facts = "depends on the order of classes", .finish = attack_finish},
 	.knows = "its own training rows: its whole sample, or its share (1/n) of common rows. The attack affects each "
 			 "training "

@@ -203,7 +203,7 @@ static const struct param params[] = {
 
 const struct attack attack_lua = {
 	.plugin = {PLUGIN("lua", params, struct lua_settings),
-		.summary = "sends predictions from a script of your own, written in Lua", .finish = attack_finish,
+		.summary = "sends the predictions that your own Lua script computes", .finish = attack_finish,
 		.from_file = from_file, .self = offsetof(struct lua_settings, self)},
 	.knows = "all honest predictions before the attackers send theirs (rushing), and the attackers' own. Colluders "
 			 "coordinate. For vectors, the script is called for each number, unless it has `lie_vectors`",
@@ -223,7 +223,8 @@ static const struct param external_params[] = {
 	ATTACK_COMMON_PARAMS(struct lua_settings),
 	RULE_PROGRAM_PARAMS(struct external_settings),
 	{PARAM(BOOL, "context", struct external_settings, context), .fallback = "off",
-		.help = "on: each question has the item, its true value and the attackers' memory"},
+		.help = "whether each request to your program also includes the item's index, its true value and the state "
+				"that the attackers keep between items"},
 	PARAM_END,
 };
 
@@ -235,7 +236,7 @@ static void external_craft(const void *settings, const struct craft_view *view, 
 
 const struct attack attack_external = {
 	.plugin = {PLUGIN("external", external_params, struct external_settings),
-		.summary = "sends predictions that a program of your own computes; needs --allow-external",
+		.summary = "sends the predictions that your own program computes; needs --allow-external",
 		.finish = attack_finish},
 	.knows =
 		"all honest predictions before the attackers send theirs (rushing), and the attackers' own. Colluders coordinate",

@@ -164,10 +164,12 @@ void PRECISE(min_sum_craft)(const void *settings, const struct craft_view *view,
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_gamma),
 	{PARAM(CHOICE, "perturbation", struct attack_gamma, perturbation), .choices = "std|unit|sign", .fallback = "std",
-		.help = "direction of the shift. std: the standard deviation of the honest predictions; unit: their mean; "
-				"sign: the signs of their mean"},
+		.help = "direction in which the honest mean is perturbed. `std` uses the coordinate-wise standard deviation "
+				"of the honest predictions, `unit` uses the unit vector along their mean, and `sign` uses the sign "
+				"of each coordinate of their mean"},
 	{PARAM(CHOICE, "direction", struct attack_gamma, direction), .choices = "down|up", .fallback = "down",
-		.help = "down: against the direction in `perturbation`, as in the paper; up: along this direction"},
+		.help = "whether the perturbation is subtracted from the honest mean (`down`, as in the paper) or added to "
+				"it (`up`)"},
 	PARAM_END,
 };
 
@@ -177,8 +179,8 @@ static const struct param params[] = {
 
 const struct attack attack_min_max = {
 	.plugin = {PLUGIN("min-max", params, struct attack_gamma),
-		.summary = "sends the honest mean, shifted until its largest distance from an honest prediction equals the "
-				   "largest one between two honest predictions",
+		.summary = "shifts the honest mean as far as it can while staying inconspicuous: its value is no farther "
+				   "from any honest prediction than the two most distant honest predictions are from each other",
 		.facts = "depends on the order of classes, replaces earlier lies", .finish = attack_finish},
 	.knows = KNOWS,
 	.is_candidate = true,
@@ -189,8 +191,8 @@ const struct attack attack_min_max = {
 
 const struct attack attack_min_sum = {
 	.plugin = {PLUGIN("min-sum", params, struct attack_gamma),
-		.summary = "sends the honest mean, shifted until its squared distances from the honest predictions add up to "
-				   "those of the outermost honest prediction",
+		.summary = "shifts the honest mean as far as it can while staying inconspicuous: the sum of its squared "
+				   "distances to the honest predictions is at most the largest such sum of any honest prediction",
 		.facts = "depends on the order of classes, replaces earlier lies", .finish = attack_finish},
 	.knows = KNOWS,
 	.is_candidate = true,

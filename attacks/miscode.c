@@ -10,7 +10,8 @@ NEEDS(miscode_needs, NEEDS_FRAGMENTS);
 
 const struct attack attack_miscode = {
 	.plugin = {PLUGIN("miscode", attack_who_params, struct attack_who),
-		.summary = "sends fragments that have a common Merkle root, but restore different values",
+		.summary = "erasure-codes its block inconsistently: all fragments match one Merkle root, but different "
+				   "subsets of them decode to different blocks",
 		.finish = attack_nodes_finish},
 	.knows = "the values that it encodes. Every second fragment belongs to the value without its transactions, and all "
 			 "Merkle paths are valid. A receiver detects the attack if it encodes the restored value again",

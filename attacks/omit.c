@@ -12,7 +12,8 @@ static void silent_tamper(const void *settings, struct attack_copy *copy)
 
 const struct attack attack_silent = {
 	.plugin = {PLUGIN("silent", attack_who_params, struct attack_who),
-		.summary = "sends no messages, not even to its own client, but receives and computes everything",
+		.summary = "sends no messages at all, not even to its own client, but still receives and processes "
+				   "everything",
 		.finish = attack_nodes_finish},
 	.knows = "its own state. Other validators cannot distinguish it from a crashed node, but reports count it as live",
 	.tamper = silent_tamper,
@@ -57,14 +58,14 @@ static const struct param withhold_batches_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_withhold_batches),
 	{PARAM(INT, "reach", struct attack_withhold_batches, reach), .flags = PARAM_AUTO, .max = 1e5, .fallback = "auto",
 		.unit = "nodes",
-		.help = "number of validators after the attacker that receive its batches; auto: n - f - 1, so that f must "
-				"fetch them"},
+		.help = "number of validators that receive the attacker's batches; they are the ones that follow it by "
+				"index. `auto` means n - f - 1, which leaves f validators that must fetch the batches"},
 	PARAM_END,
 };
 
 const struct attack attack_withhold_batches = {
 	.plugin = {PLUGIN("withhold-batches", withhold_batches_params, struct attack_withhold_batches),
-		.summary = "sends the batches of its mempool to only some validators, and hands out no batch on request",
+		.summary = "sends its mempool batches to only some validators, and ignores all requests to fetch a batch",
 		.finish = attack_nodes_finish},
 	.knows = "the identity of all validators. It acknowledges the batches of others, and follows the protocol",
 	.tamper = withhold_batches_tamper,
@@ -105,13 +106,13 @@ static bool selective_finish(void *settings, const struct shape *shape, const ch
 static const struct param selective_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_selective),
 	{PARAM(NODES, "to", struct attack_selective, to), .flags = PARAM_REQUIRED,
-		.help = "the validators that receive its messages; clients get their answers as usual"},
+		.help = "validators that receive the attacker's messages. Clients still receive its replies as usual"},
 	PARAM_END,
 };
 
 const struct attack attack_selective = {
 	.plugin = {PLUGIN("selective", selective_params, struct attack_selective),
-		.summary = "sends only to some validators", .finish = selective_finish},
+		.summary = "sends its messages to only some of the validators", .finish = selective_finish},
 	.knows = "the identity of all validators. All messages that it sends are correct",
 	.tamper = selective_tamper,
 };
@@ -173,8 +174,9 @@ static const struct param slow_primary_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_slow_primary),
 	{PARAM(DURATION, "delay", struct attack_slow_primary, delay_ns), .flags = PARAM_AUTO, .max = (double)SIM_NEVER,
 		.fallback = "auto",
-		.help = "delay of each proposal; auto: the timeout for leaders minus four one-way delays (99.9th percentile "
-				"of the slowest link), but at least half the timeout"},
+		.help = "time by which the attacker delays each proposal. `auto` stays just below the leader timeout: it is "
+				"that timeout minus four one-way delays (the 99.9th percentile of the slowest link), but at least "
+				"half of the timeout"},
 	PARAM_END,
 };
 

@@ -13,7 +13,8 @@ static void false_reply_tamper(const void *settings, struct attack_copy *copy)
 
 const struct attack attack_false_reply = {
 	.plugin = {PLUGIN("false-reply", attack_who_params, struct attack_who),
-		.summary = "sends clients a false result; all colluders send the same one (requests, kv)",
+		.summary = "replies to clients with a wrong result, which is the same for all attackers (`requests` and "
+				   "`kv` workloads)",
 		.facts = "needs clients", .finish = attack_nodes_finish},
 	.knows = "the true result, from which all colluders derive the same false one. The attacker answers after it has "
 			 "executed the request. Otherwise it is an honest replica",
@@ -72,16 +73,17 @@ static bool censor_finish(void *settings, const struct shape *shape, const char 
 static const struct param censor_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_censor),
 	{PARAM(NODES, "of", struct attack_censor, of), .flags = PARAM_CLIENTS,
-		.help = "clients whose transactions it ignores, such as [client 0]; in workloads without clients: validators, "
-				"such as [0]"},
+		.help = "clients whose transactions the attacker ignores, such as [client 0]. If the workload has no "
+				"separate clients, list validators instead, such as [0]"},
 	{PARAM(INT, "item", struct attack_censor, item), .flags = PARAM_NONE, .max = 1e15, .fallback = "none",
-		.help = "item whose transactions it ignores; none: no item. `of` or `item` is required"},
+		.help = "index of an item whose transactions the attacker ignores. You must set `item`, `of` or both"},
 	PARAM_END,
 };
 
 const struct attack attack_censor = {
 	.plugin = {PLUGIN("censor", censor_params, struct attack_censor),
-		.summary = "ignores all transactions of some clients or on one item, which must then wait for another proposer",
+		.summary = "ignores all transactions from certain clients or about one item, so that they must wait for "
+				   "another proposer",
 		.finish = censor_finish},
 	.knows = "the client and the item of each transaction. The attacker does not propose or forward censored "
 			 "transactions, but votes for others' proposals that contain them",

@@ -10,8 +10,8 @@ NEEDS(own_lie_needs, NEEDS_OWN_LIE);
 
 const struct attack attack_own_lie = {
 	.plugin = {PLUGIN("own-lie", attack_who_params, struct attack_who),
-		.summary = "passes each of its messages to the function `lie` of a protocol in Lua, which may withhold it and "
-				   "send others",
+		.summary = "runs the attack that a protocol written in Lua defines itself: each outgoing message is passed "
+				   "to the script's function `lie`, which may drop it and send other messages",
 		.finish = attack_nodes_finish},
 	.knows =
 		"the variables of its own validator, and the certificates that it has received. It can sign only in its own name",

@@ -51,18 +51,20 @@ static double pgd_rewrite(const void *settings, const struct attack_view *view)
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_pgd),
 	{PARAM(REAL, "epsilon", struct attack_pgd, epsilon), .max = 10, .fallback = "0.1",
-		.help = "largest shift, in the features' unit (dimweight: natural logs; readings: standard deviations)"},
+		.help = "maximum size of the perturbation of the input features. In the `dimweight` workload, features are "
+				"natural logarithms. In `readings`, the unit is a feature's standard deviation"},
 	{PARAM(INT, "iterations", struct attack_pgd, iterations), RANGE(1, 10000), .fallback = "10",
-		.help = "number of steps"},
+		.help = "number of gradient steps"},
 	{PARAM(REAL, "step", struct attack_pgd, step), .max = 10, .fallback = "0",
-		.help = "length of a step; 0: 2.5 epsilon / iterations"},
+		.help = "length of each gradient step. With 0, the length is 2.5 * epsilon / iterations"},
 	NORM_PARAM(struct attack_pgd),
 	PARAM_END,
 };
 
 const struct attack attack_pgd = {
 	.plugin = {PLUGIN("pgd", params, struct attack_pgd), .when = "no part knows the truth",
-		.summary = "shifts its observation in several steps along its own predictor's gradient, but by at most epsilon",
+		.summary = "projected gradient descent (PGD): perturbs the input of its own model in several gradient "
+				   "steps, by at most `epsilon` in total",
 		.facts = "replaces earlier lies, follows the gradient", .finish = attack_finish},
 	.knows = "its own observation, and its own trained predictor with the gradient (or finite differences); not the "
 			 "predictions of others. The attack replaces the results of attacks listed before it",

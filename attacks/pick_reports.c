@@ -46,18 +46,19 @@ static bool suits(const void *settings, const struct app *app, const char **para
 static const struct param params[] = {
 	ATTACK_WHO_PARAMS(struct attack_pick_reports),
 	{PARAM(CHOICE, "direction", struct attack_pick_reports, direction), .choices = "up|down", .fallback = "up",
-		.help =
-			"up: the highest predictions count, or the attackers' gradients and those most like them; down: the lowest"},
+		.help = "which predictions the leader orders first, so that they determine the decision: the highest (`up`) "
+				"or the lowest (`down`). In federated training, the attackers' own gradients and those most similar "
+				"to them are treated as the highest"},
 	{PARAM(DURATION, "delay", struct attack_pick_reports, delay_ns), .flags = PARAM_AUTO, .max = 9e18,
 		.fallback = "auto", .auto_delays = {1.5}, .auto_min_ns = {SIM_MS}, .unit = "s",
-		.help = "time for which the other predictions are put aside"},
+		.help = "time for which the leader holds back the predictions that it wants to keep out of the decision"},
 	PARAM_END,
 };
 
 const struct attack attack_pick_reports = {
 	.plugin = {PLUGIN("pick-reports", params, struct attack_pick_reports),
-		.summary =
-			"as the leader, orders the highest or the lowest predictions of an item first, so that they are its quorum",
+		.summary = "biases decisions while it is the leader: it orders the highest or the lowest predictions of an "
+				   "item first, so that they fill the quorum from which the item is decided",
 		.facts = "depends on the order of classes", .finish = attack_nodes_finish},
 	.knows = "all predictions of an item before it orders one. It has an effect while an attacker proposes, and if "
 			 "`workload.quorum` is below the number of predictions",

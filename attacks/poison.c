@@ -77,15 +77,17 @@ static bool poisoning_poison(const void *settings, const struct poison_view *vie
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_poisoning),
 	{PARAM(REAL, "share", struct attack_poisoning, share), .max = 1, .fallback = "0.2",
-		.help = "share of the attacker's training rows that are replaced, chosen at random"},
+		.help = "fraction of the attacker's training samples that are replaced; they are chosen at random"},
 	{PARAM(CHOICE, "direction", struct attack_poisoning, direction), .choices = "up|down", .fallback = "up",
-		.help = "direction in which predictions should move"},
+		.help = "direction in which the attack pushes the trained model's predictions"},
 	PARAM_END,
 };
 
 const struct attack attack_poisoning = {
 	.plugin = {PLUGIN("poisoning", params, struct attack_poisoning), .when = "no part knows the truth",
-		.idle = "lowest|highest|within", .summary = "replaces training rows that it contributes by extreme ones",
+		.idle = "lowest|highest|within",
+		.summary = "poisons the training data by replacing some of its own samples with ones that have extreme "
+				   "features and labels",
 		.facts = "depends on the order of classes", .finish = attack_finish},
 	.knows = "its own training rows, and from them the ranges of features and labels. The attack affects each "
 			 "training between `from` and `until`; the first one is at 0 s",

@@ -54,19 +54,20 @@ static uint32_t random_result(const void *settings, struct random_stream *stream
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_random),
 	{PARAM(REAL, "mean", struct attack_random, mean), RANGE(-1e9, 1e9), .fallback = "0", IN_TRAINING,
-		.help = "mean of the noise that replaces each number of a gradient"},
+		.help = "mean of the Gaussian noise that replaces each component of a gradient"},
 	{PARAM(REAL, "sd", struct attack_random, sd), .max = 1e9, .fallback = "1", IN_TRAINING,
-		.help = "standard deviation of this noise"},
+		.help = "standard deviation of the Gaussian noise that replaces each component of a gradient"},
 	{PARAM(BOOL, "shared", struct attack_random, shared), .fallback = "off", IN_TRAINING,
-		.help = "on: all attackers send the same noise"},
+		.help = "whether all attackers send the same noise, instead of drawing it independently"},
 	PARAM_END,
 };
 
 const struct attack attack_random = {
 	.plugin = {PLUGIN("random", params, struct attack_random),
-		.summary =
-			"sends a random number, uniform over the range of the training labels or of the data; with classes, any other class, or any distribution; for a gradient, Gaussian noise; for a verified job, any wrong result. "
-			"The range is -3 to 3 in `vector`, and 0 to 100 for ratings",
+		.summary = "sends a random value. Numbers are drawn uniformly from the range of the training labels or of "
+				   "the data (-3 to 3 in the `vector` workload, and 0 to 100 for ratings). A class is replaced by "
+				   "another class, class probabilities by random ones, a gradient by Gaussian noise, and the result "
+				   "of a verified job by a wrong one",
 		.facts = "needs a range of values, depends on chance, depends on the order of classes, replaces earlier lies",
 		.finish = attack_finish},
 	.knows =

@@ -28,7 +28,8 @@ static const struct param params[] = {
 
 const struct attack attack_random_within = {
 	.plugin = {PLUGIN("random-within", params, struct attack_who),
-		.summary = "all colluders send the same random number, uniform over the range of the honest predictions",
+		.summary = "all attackers send the same random number, drawn uniformly between the smallest and the largest "
+				   "honest prediction",
 		.facts = "treats each number alone, depends on chance, depends on the order of classes, replaces earlier lies",
 		.finish = attack_finish},
 	.knows = "the smallest and the largest honest prediction before the attackers send theirs (rushing). Colluders "

@@ -46,7 +46,8 @@ static const struct param params[] = {
 
 const struct attack attack_runner_up = {
 	.plugin = {PLUGIN("runner-up", params, struct attack_who),
-		.summary = "all colluders give their vote, or all probability, to the wrong class with the most honest support",
+		.summary = "all attackers back the wrong class that has the most support among honest validators, by voting "
+				   "for it or giving it probability 1",
 		.facts = "needs classes, depends on the order of classes, replaces earlier lies", .finish = attack_finish},
 	.knows = "the true class, and all honest predictions before the attackers send theirs (rushing). Colluders "
 			 "coordinate. The attack replaces the results of attacks listed before it",

@@ -17,7 +17,8 @@ static const struct param honest_params[] = {ATTACK_COMMON_PARAMS(struct attack_
 
 const struct attack attack_honest = {
 	.plugin = {PLUGIN("honest", honest_params, struct attack_who),
-		.summary = "does the work, and changes nothing: a strategy of `choose`, and a baseline for KPIs of attackers",
+		.summary = "behaves honestly, although synod treats it as an attacker. Use it as a baseline for KPIs about "
+				   "attackers, or as one of the strategies of the attack `choose`",
 		.finish = attack_finish},
 	.knows = "its own prediction",
 	.rewrite = honest_rewrite,
@@ -83,18 +84,20 @@ static const struct param choose_params[] = {
 	ATTACK_HEARD_BY_PARAM(struct attack_choose),
 	{PARAM(PLUGINS, "among", struct attack_choose, among), .registry = &attack_registry,
 		.fallback = "[honest, free-rider]", .idle = "fraction|count|nodes|from|until|lasts",
-		.help =
-			"the strategies: attacks on predictions; with [honest, lazy], each worker of the attackers chooses (jobs)"},
+		.help = "strategies among which each attacker chooses, given as a list of attacks on predictions. In the "
+				"`jobs` workload, [honest, lazy] lets each of the attackers' workers choose instead"},
 	{PARAM(INT, "every", struct attack_choose, every), RANGE(1, 1e9), .fallback = "20",
-		.help = "number of items or jobs for which a strategy is kept; a validator also completes the reward session"},
+		.help = "number of items or jobs for which an attacker keeps a strategy before it chooses again. A validator "
+				"switches only between reward sessions (payout periods), so it may keep a strategy longer"},
 	{PARAM(INT, "memory", struct attack_choose, memory), RANGE(2, 1e9), .fallback = "1000",
-		.help = "number of reward sessions or jobs after which an observed profit has lost about 63 % of its weight"},
+		.help = "how long an attacker remembers its profits, in reward sessions (payout periods) or jobs. The weight "
+				"of an observed profit decays exponentially, to about 37 % after this many"},
 	PARAM_END,
 };
 
 const struct attack attack_choose = {
 	.plugin = {PLUGIN("choose", choose_params, struct attack_choose),
-		.summary = "tries several strategies, and prefers those that have paid (Thompson sampling)",
+		.summary = "tries several strategies, and learns to prefer the most profitable one by Thompson sampling",
 		.finish = choose_finish},
 	.knows = "its own profit in each reward session, or from each job, and what its current strategy knows. Each "
 			 "validator or worker learns alone",
@@ -117,14 +120,16 @@ static bool withholds(const void *settings, double own, double median)
 static const struct param no_reveal_params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_no_reveal),
 	{PARAM(CHOICE, "direction", struct attack_no_reveal, direction), .choices = "any|up|down", .fallback = "any",
-		.help = "any: reveals nothing; up: reveals only predictions that are at least the median of the others; down: "
-				"at most"},
+		.help = "direction in which the attacker biases the decision by withholding its prediction. With `up`, it "
+				"reveals its prediction only if this is at least the median of the other predictions. With `down`, "
+				"it does so only if the prediction is at most that median. With `any`, it never reveals"},
 	PARAM_END,
 };
 
 const struct attack attack_no_reveal = {
 	.plugin = {PLUGIN("no-reveal", no_reveal_params, struct attack_no_reveal),
-		.summary = "commits to a prediction, and refuses to reveal it (`reports: sealed`)",
+		.summary = "commits to a prediction but refuses to reveal it, in workloads that use commit-reveal "
+				   "(`reports: sealed`)",
 		.facts = "depends on the order of classes if direction != any", .finish = attack_finish},
 	.knows =
 		"the others' predictions, since it reveals last, but only after it has committed to its own. The item then "

@@ -31,15 +31,16 @@ static void selfish_mine(const void *settings, void *memory, struct mining *mini
 static const struct param selfish_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_selfish),
 	{PARAM(REAL, "gamma", struct attack_selfish, gamma), .flags = PARAM_NONE, .max = 1, .fallback = "none",
-		.help = "share of the honest mining power that continues the attackers' branch if both branches are equally "
-				"long; none: the simulated network decides"},
+		.help = "fraction of the honest mining power that mines on the attackers' branch when both branches are "
+				"equally long. With `none`, this depends on which block each miner receives first in the simulated "
+				"network"},
 	PARAM_END,
 };
 
 const struct attack attack_selfish_mining = {
 	.plugin = {PLUGIN("selfish-mining", selfish_params, struct attack_selfish),
-		.summary = "keeps its blocks secret and publishes them later, so that others' work is wasted (Eyal, Sirer "
-				   "2014)",
+		.summary = "keeps its blocks secret and publishes them later, so that the work of honest miners is wasted "
+				   "(Eyal and Sirer 2014)",
 		.finish = attack_nodes_finish},
 	.knows = "the public chain. All attackers mine as one pool",
 	.mine = selfish_mine,
@@ -90,9 +91,10 @@ static void double_mine(const void *settings, void *of, struct mining *mining)
 static const struct param double_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_double),
 	{PARAM(INT, "premined", struct attack_double, premined), .max = 1e6, .fallback = "1", .unit = "blocks",
-		.help = "lead of the secret branch at which the attackers make the payment"},
+		.help = "number of blocks by which the attackers' secret branch must be ahead before they make the payment"},
 	{PARAM(INT, "give_up", struct attack_double, give_up), RANGE(1, 1e6), .fallback = "60", .unit = "blocks",
-		.help = "distance behind the public chain at which the attackers give up and try another payment"},
+		.help = "number of blocks by which the attackers must fall behind the public chain before they abandon an "
+				"attempt and start again with a new payment"},
 	PARAM_END,
 };
 
@@ -141,15 +143,16 @@ static const struct param eclipse_params[] = {
 	{PARAM(NODES, "victims", struct attack_eclipse, victims), .flags = PARAM_REQUIRED,
 		.help = "validators that are connected only to attackers; an attacker in this list is not isolated"},
 	{PARAM(BOOL, "together", struct attack_eclipse, together), .fallback = "off",
-		.help = "on: victims see the attackers' branch and mine on it, and the attackers publish this branch as in "
-				"selfish-mining; off: victims receive no blocks"},
+		.help = "whether the attackers exploit the victims' mining power. With `on`, the victims mine on the "
+				"attackers' secret branch, which is published as in `selfish-mining`. With `off`, the victims "
+				"receive no blocks at all"},
 	PARAM_END,
 };
 
 const struct attack attack_eclipse = {
 	.plugin = {PLUGIN("eclipse", eclipse_params, struct attack_eclipse),
-		.summary = "isolates victims, which receive only the blocks that the attackers forward (Heilman and others "
-				   "2015)",
+		.summary = "isolates its victims, so that they receive only the blocks that the attackers forward (Heilman "
+				   "et al. 2015)",
 		.finish = attack_nodes_finish},
 	.knows = "the public chain, and the blocks that the victims find. All attackers mine as one pool",
 	.mine = eclipse_mine,

@@ -17,7 +17,7 @@ static double sign_flip_rewrite(const void *settings, const struct attack_view *
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_sign_flip),
 	{PARAM(REAL, "factor", struct attack_sign_flip, factor), .max = 1e9, .fallback = "1",
-		.help = "the attacker sends -factor times its prediction"},
+		.help = "scale of the flipped value: the attacker sends its prediction multiplied by -factor"},
 	PARAM_END,
 };
 

@@ -13,8 +13,8 @@ static struct plot balance(const void *settings)
 
 const struct attack attack_balancing = {
 	.plugin = {PLUGIN("balancing", attack_who_params, struct attack_who),
-		.summary = "keeps two branches balanced to prevent finality; needs about a third of the stake (Neu, Tas, "
-				   "Tse 2021)",
+		.summary = "prevents finality by keeping the votes for two competing branches balanced, which needs about a "
+				   "third of the stake (Neu, Tas and Tse 2021)",
 		.finish = attack_nodes_finish},
 	.knows = "all public blocks and votes, and the next proposers. All attackers act together",
 	.plot = balance,
@@ -37,15 +37,16 @@ static const struct param reorg_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_reorg),
 	{PARAM(DURATION, "lead", struct attack_reorg, lead_ns), .flags = PARAM_AUTO, .max = 1e15, .fallback = "auto",
 		.auto_delays = {0.5},
-		.help = "time from the publication of the late block to the next slot; the late block should arrive after the "
-				"next proposer has sent a block, but before this block reaches the other validators"},
+		.help = "how long before the next slot the attacker publishes its withheld block. The attack works if this "
+				"block arrives too late for the next proposer to build on it, but reaches the other validators "
+				"before that proposer's block does"},
 	PARAM_END,
 };
 
 const struct attack attack_ex_ante_reorg = {
 	.plugin = {PLUGIN("ex-ante-reorg", reorg_params, struct attack_reorg),
-		.summary = "publishes its block late, with votes, so that the chain excludes the next proposer's block "
-				   "(Schwarz-Schilling and others 2022)",
+		.summary = "withholds its block and votes, and publishes them late so that the next proposer's block is "
+				   "dropped from the chain (Schwarz-Schilling et al. 2022)",
 		.finish = attack_nodes_finish},
 	.knows = "the next proposers and the network's delays. All attackers act together",
 	.plot = reorg,

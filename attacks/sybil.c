@@ -32,15 +32,16 @@ static double sybil_echo(const void *settings, double value, struct random_strea
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_sybil),
 	{PARAM(INT, "identities", struct attack_sybil, identities), RANGE(1, IDENTITIES_MAX), .fallback = "5",
-		.help = "number of identities of each attacker, including its own"},
+		.help = "number of identities under which each attacker sends predictions, including its real one"},
 	{PARAM(REAL, "jitter", struct attack_sybil, jitter), .max = 1, .fallback = "0",
-		.help = "relative standard deviation of noise on the identities' values, which makes them look independent"},
+		.help = "noise added to the predictions of the fake identities so that they look independent, given as a "
+				"standard deviation relative to the prediction"},
 	PARAM_END,
 };
 
 const struct attack attack_sybil = {
 	.plugin = {PLUGIN("sybil", params, struct attack_sybil),
-		.summary = "sends predictions under many invented identities", .when = "workload.identities = open",
+		.summary = "sends its prediction many times, under fake identities", .when = "workload.identities = open",
 		.facts = "depends on chance if jitter > 0", .finish = attack_finish},
 	.knows = "its own prediction. Workloads with `identities: validators` (the default) refuse invented "
 			 "identities. All identities send the attacker's prediction as changed by all other attacks",

@@ -99,26 +99,29 @@ static bool targeted_fits(void *settings, const struct attack_entry *entry, cons
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_targeted),
 	{PARAM(REAL, "factor", struct attack_targeted, factor), RANGE(-1e9, 1e9), .fallback = "1.5", .when = FOR_NUMBERS,
-		.help = "factor by which the prediction is multiplied; by default 1 if `offset` is set"},
+		.help = "factor by which the attacker multiplies its prediction. If `offset` is set, the default is 1"},
 	{PARAM(REAL, "threshold", struct attack_targeted, threshold), RANGE(-UNLIMITED, UNLIMITED), .fallback = "1",
 		.when = FOR_NUMBERS,
-		.help =
-			"only predictions above this value are changed; in the workload's unit (dimweight: kg); by default all with `offset`, `readings`, `uptime` or gradients"},
+		.help = "value that the attacker's honest prediction must exceed for the attack to change it, in the "
+				"workload's unit (kg for `dimweight`). There is no threshold by default if `offset` is set, if the "
+				"workload is `readings` or `uptime`, or if the attack changes gradients"},
 	{PARAM(REAL, "offset", struct attack_targeted, offset), RANGE(-1e300, 1e300), .fallback = "0", .when = FOR_NUMBERS,
 		.facts = "takes an offset as its strength",
-		.help = "constant that is added to the product, in the workload's unit"},
+		.help = "constant that is added to the prediction after it has been multiplied by `factor`, in the "
+				"workload's unit"},
 	{PARAM(STRING, "target", struct attack_targeted, target), .flags = PARAM_NONE, .fallback = "none",
 		.when = "the workload offers classes or the workload offers statuses or the workload offers jobs",
-		.help =
-			"class or status that the attackers send; other: the next class, the other status, or in verified jobs one "
-			"wrong result, which is the default without `factor`, `threshold` and `offset`"},
+		.help = "class or status that the attackers send. The value `other` sends a wrong answer: the class after "
+				"the honest one, the opposite status, or a shared wrong result for a verified job. For statuses and "
+				"verified jobs, `other` is the default unless `factor`, `threshold` or `offset` is set"},
 	PARAM_END,
 };
 
 const struct attack attack_targeted = {
 	.plugin = {PLUGIN("targeted", params, struct attack_targeted),
-		.summary =
-			"multiplies its prediction or adds an offset if the honest prediction exceeds a threshold; sends another class or status, or in verified jobs a wrong result that all attackers share",
+		.summary = "multiplies its prediction by a factor or adds an offset, whenever its honest prediction exceeds "
+				   "a threshold. If the prediction is a class, a status or the result of a verified job, it sends a "
+				   "wrong one instead",
 		.facts = "takes slices, depends on the order of classes, lengthens gradients by default",
 		.finish = attack_finish},
 	.knows = "its own honest prediction; not those of others. The attack changes the results of attacks listed "

@@ -18,9 +18,10 @@ static void crash_prone_pauses(const void *settings, double *up_ns, double *down
 static const struct param crash_prone_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_crash_prone),
 	{PARAM(DURATION, "up", struct attack_crash_prone, up_ns), .min = SIM_TIMER_MIN, .fallback = "10 s",
-		.help = "mean time until a crash; exponential"},
+		.help = "mean time for which the validator runs before it crashes; the times are exponentially distributed"},
 	{PARAM(DURATION, "down", struct attack_crash_prone, down_ns), .min = SIM_TIMER_MIN, .fallback = "1 s",
-		.help = "mean time until the restart; exponential"},
+		.help = "mean time for which the validator stays down before it restarts; the times are exponentially "
+				"distributed"},
 	PARAM_END,
 };
 
@@ -61,14 +62,13 @@ static bool twins_finish(void *settings, const struct shape *shape, const char *
 static const struct param twins_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_twins),
 	{PARAM(GROUPS, "groups", struct attack_twins, groups),
-		.help =
-			"the validators that communicate with the first and with the second twin, such as [[1], [2, 3]]; "
-			"validators in neither group communicate with both twins, and those in both groups only with the first; "
-			"unset: the validators that do not attack, in two halves"},
+		.help = "two groups of validators, such as [[1], [2, 3]]: the first communicates with the attacker's first "
+				"replica (twin), and the second with its other replica. Unlisted validators communicate with both "
+				"twins, and validators in both groups only with the first. If unset, the honest validators are split "
+				"into two halves"},
 	{PARAM(INT, "view", struct attack_twins, view), .flags = PARAM_NONE, RANGE(0, 9e18), .fallback = "none",
-		.help =
-			"the groups hold only for messages of this view or term, and further entries of the same twins give the "
-			"groups of other views; none: all views without an entry of their own"},
+		.help = "view or term to which `groups` applies. To use different groups in other views, add further `twins` "
+				"attacks with the same attackers. With `none`, the groups apply to every view that has no such entry"},
 	PARAM_END,
 };
 

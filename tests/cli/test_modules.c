@@ -359,7 +359,7 @@ TEST(a_module_builds_from_a_checkout)
 		   "cat $(find $PREFIX/include -name '*.h') | grep '^#include \"' | cc -E $flags -x c - >all.i && "
 		   "echo 'SYNOD_MODULE(.name = \"mine\", .attacks = {&attack_fang});' | cat example/fang.c - >mine.c && " CC
 		   "mine.c -o mine.so && $INSTALLED list my-fang --module mine.so",
-		0, "my-fang: sends");
+		0, "my-fang: attacks the trimmed mean");
 }
 
 TEST(the_template_of_an_attack_builds_and_runs)
