@@ -18,15 +18,19 @@ struct fault_against_coin {
 };
 
 static const struct param params[] = {
-	FAULT_NODES(struct fault_against_coin, nodes, "nodes", PARAM_REQUIRED, "validators whose incoming votes are held"),
+	FAULT_NODES(struct fault_against_coin, nodes, "nodes", PARAM_REQUIRED,
+		"validators whose incoming votes the adversary holds back"),
 	{PARAM(STRING, "field", struct fault_against_coin, field), .fallback = "value",
-		.help = "field of the votes, with the values 0 and 1; messages without it are not held"},
+		.help = "name of the message field that holds a binary vote (0 or 1). Messages without this field are not "
+				"held back"},
 	{PARAM(CHOICE, "first", struct fault_against_coin, first), .choices = "against|with", .fallback = "against",
-		.help =
-			"votes that arrive first: those against the coin, or those with its value; a coin below 0.5 has the value 0"},
+		.help = "which votes the adversary delivers first once it knows the coin: those for the opposite value "
+				"(`against`), or those for the coin's value (`with`). A coin below 0.5 is treated as 0, and any "
+				"other as 1"},
 	{PARAM(DURATION, "delay", struct fault_against_coin, delay_ns), .flags = PARAM_EXCLUDE_MIN, RANGE(0, 9e18),
 		.fallback = "1 s", .unit = "s",
-		.help = "longest wait for a coin; the held votes are then released in their order"},
+		.help = "maximum time that the adversary waits to learn the coin. It then releases the held votes in their "
+				"original order"},
 	FAULT_WINDOW(struct fault_against_coin),
 	PARAM_END,
 };
@@ -183,7 +187,8 @@ static void draw(struct drawing *drawing)
 
 const struct fault fault_against_coin = {
 	.plugin = {PLUGIN("against-coin", params, struct fault_against_coin),
-		.summary = "a scheduler holds votes until it learns the common coin, and then delivers those against it first",
+		.summary = "an adversarial scheduler holds back votes until it learns the value of the common coin, and "
+				   "then delivers the votes for the opposite value first",
 		.finish = finish, .facts = "needs a common coin"},
 	.schedule = schedule,
 	.draw = draw,

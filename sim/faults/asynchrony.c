@@ -19,11 +19,13 @@ struct fault_asynchrony {
 static const struct param params[] = {
 	{PARAM(CHOICE, "schedule", struct fault_asynchrony, schedule), .choices = "against-leaders|at-random",
 		.fallback = "against-leaders",
-		.help = "the validator whose messages are held until the next leader begins: the latest leader, or, for "
-				"comparison, one drawn at random; without leaders, the next one is drawn after each `delay`"},
+		.help = "how the adversary chooses its victim, whose messages it holds back until the leader changes. With "
+				"`against-leaders`, the victim is the current leader. With `at-random`, it is a random validator, as "
+				"a baseline. In a protocol without leaders, a new random victim is drawn after each `delay`"},
 	{PARAM(DURATION, "delay", struct fault_asynchrony, delay_ns), .flags = PARAM_EXCLUDE_MIN, RANGE(0, 9e18),
 		.fallback = "10 s", .unit = "s",
-		.help = "longest time for which a message is held; all held messages are then released together"},
+		.help = "maximum time for which the adversary holds back a message. All held messages are then released "
+				"together"},
 	FAULT_WINDOW(struct fault_asynchrony),
 	PARAM_END,
 };
@@ -176,7 +178,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 
 const struct fault fault_asynchrony = {
 	.plugin = {PLUGIN("asynchrony", params, struct fault_asynchrony),
-		.summary = "an adversary holds back each leader's messages until the next leader begins",
+		.summary = "an adversary holds back each leader's messages until the next leader takes over",
 		.facts = "needs a leader if schedule = against-leaders, delays messages", .finish = fault_finish_window},
 	.schedule = schedule,
 	.idle_reason = "it held no message, because no victim was known or the victim sent none",

@@ -32,25 +32,33 @@ struct fault_chaos {
 
 static const struct param params[] = {
 	{PARAM(DURATION, "timeout", struct fault_chaos, timeout_ns), RANGE(1000, 1e17), .fallback = "2 s", .unit = "s",
-		.help =
-			"the adversary plans anew if no view has begun for this time, or for twice as long as the previous view"},
+		.help = "time after which the adversary draws new disturbances if the protocol is stuck in one view. If the "
+				"previous view took long, the adversary waits for about twice that view's length instead"},
 	SHARE("steps", steps, "0.3",
-		"mean probability that the messages of one kind in one view reach only some validators, or none"),
-	SHARE("cuts", cuts, "0.5", "probability that some validators are cut off in a view, mostly those that are ahead"),
+		"average probability that a protocol step (all messages of one type in one view) is disturbed, so "
+		"that its messages reach only some validators, or none"),
+	SHARE("cuts", cuts, "0.5",
+		"probability that some validators are cut off from the others during a view. The adversary prefers "
+		"validators that are ahead of the others"),
 	SHARE("hides", hides, "0",
-		"mean probability that the first sender of a step, or its only receivers, are then cut off in place of those before"),
+		"average probability that the adversary hides the outcome of a protocol step (all messages of one "
+		"type in one view). It does so by cutting off the step's first sender, or the few validators that "
+		"received the step. Validators that it had cut off earlier may then be reconnected"),
 	SHARE("deciders", deciders, "0",
-		"probability that the first validator that answers a request is then cut off for some timeouts"),
-	SHARE("late", late, "0", "share of the affected steps and cuts whose messages are late instead of lost"),
+		"probability that the first validator to reply to a request is cut off right afterwards, for one or "
+		"more periods of `timeout`"),
+	SHARE("late", late, "0", "fraction of the disturbances in which messages are delayed instead of lost"),
 	SHARE("restarts", restarts, "0",
-		"probability that validators restart after they have sent the messages of a step, or before a late one"),
-	SHARE("requests", requests, "0", "probability that a request does not reach a validator"),
+		"probability that validators crash and restart just after sending the messages of a protocol step, "
+		"or just before a delayed message reaches them"),
+	SHARE("requests", requests, "0", "probability that a client's request fails to reach a given validator"),
 	{PARAM(CHOICE, "per", struct fault_chaos, per), .choices = "view|instance|message", .fallback = "view",
-		.help = "view: all instances of a view are treated alike; instance: each has plans of its own; "
-				"message: each copy is disturbed independently"},
+		.help = "granularity of the disturbances. With `view`, all instances in a view are disturbed in the same "
+				"way. With `instance`, each instance is disturbed separately. With `message`, each message to each "
+				"receiver is disturbed independently"},
 	{PARAM(INT, "variant", struct fault_chaos, variant), RANGE(0, 1e9), .fallback = "0",
-		.help =
-			"another number gives other decisions with the same seed; within a thousand, they favour the same kinds"},
+		.help = "additional seed for the adversary: another value gives different random disturbances for the same "
+				"scenario seed. Values in the same block of 1000, such as 0 to 999, favour the same types of message"},
 	FAULT_WINDOW(struct fault_chaos),
 	PARAM_END,
 };
@@ -553,8 +561,9 @@ static void draw(struct drawing *drawing)
 
 const struct fault fault_chaos = {
 	.plugin = {PLUGIN("chaos", params, struct fault_chaos),
-		.summary = "in each view, random steps reach only some validators, and others are cut off", .finish = finish,
-		.facts = "disturbs whole views, loses messages"},
+		.summary = "an adversary disturbs each view at random: some types of message reach only some validators, "
+				   "and some validators are cut off",
+		.finish = finish, .facts = "disturbs whole views, loses messages"},
 	.schedule = schedule,
 	.draw = draw,
 	.idle_reason = "it drew no message to disturb",

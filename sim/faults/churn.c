@@ -4,8 +4,9 @@
 static const struct param params[] = {
 	{PARAM(DURATION, "every", struct fault_churn, every_ns), RANGE(SIM_TIMER_MIN, 1e18), .fallback = "10 s",
 		.unit = "s",
-		.help =
-			"mean time between two attempts to replace two random links by two others (exponential); an attempt changes nothing if the links share a validator, a new link exists already, or the network would fall apart"},
+		.help = "mean time between two attempts to rewire the topology; the times are exponentially distributed. In "
+				"each attempt, two random links swap their endpoints. Nothing changes if the two links share a "
+				"validator, if one of the new links already exists, or if the network would become disconnected"},
 	FAULT_WINDOW(struct fault_churn),
 	PARAM_END,
 };
@@ -98,8 +99,9 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 
 const struct fault fault_churn = {
 	.plugin = {PLUGIN("churn", params, struct fault_churn),
-		.summary = "links between validators disappear and reappear", .finish = fault_finish_window,
-		.when = "network.topology != full", .facts = "replaces links, loses messages, works with one replica"},
+		.summary = "the topology changes over time, because random links between validators are replaced by new ones",
+		.finish = fault_finish_window, .when = "network.topology != full",
+		.facts = "replaces links, loses messages, works with one replica"},
 	.schedule = schedule,
 	.idle_reason = "the topology allowed no exchange of links",
 };

@@ -70,11 +70,12 @@ sim_time clock_timer(struct node *node, unsigned timer, sim_time at_ns)
 
 static const struct param params[] = {
 	FAULT_NODES(struct fault_skew, nodes, "nodes", PARAM_REQUIRED,
-		"validators with wrong clocks, or leader: the leader at the beginning of the fault"),
+		"validators whose clocks are wrong, or `leader` for the validator that leads when the fault begins"),
 	{PARAM(DURATION, "offset", struct fault_skew, offset_ns), RANGE(-1e16, 1e16), .fallback = "0 s", .unit = "s",
-		.help = "jump of the clock at the beginning: forward, or backward if negative"},
+		.help = "amount by which the clock jumps forward when the fault begins. A negative value makes it jump "
+				"backward"},
 	{PARAM(REAL, "drift", struct fault_skew, drift_ppm), RANGE(-900000, 1000000), .fallback = "0", .unit = "ppm",
-		.help = "microseconds that the clock gains per second, or loses if negative"},
+		.help = "clock drift, in microseconds gained per second. A negative value makes the clock run slow"},
 	FAULT_WINDOW(struct fault_skew),
 	PARAM_END,
 };
@@ -196,7 +197,7 @@ static void draw(struct drawing *drawing)
 
 const struct fault fault_skew = {
 	.plugin = {PLUGIN("skew", params, struct fault_skew),
-		.summary = "clocks have an offset or a drift, and the protocol's timers follow them", .finish = finish,
+		.summary = "validators' clocks jump or drift, which affects the protocol's timers", .finish = finish,
 		.facts = "outlasts its window, makes validators late, changes clocks, works with one replica"},
 	.schedule = schedule,
 	.draw = draw,

@@ -98,7 +98,8 @@ static const struct param partition_params[] = {
 	{PARAM(GROUPS, "groups", struct fault_partition, groups), .flags = PARAM_REQUIRED,
 		.help = "groups of validators that can reach each other; unlisted validators form one more group"},
 	{PARAM(INT, "view", struct fault_partition, view), .flags = PARAM_NONE, RANGE(0, 9e18), .fallback = "none",
-		.help = "only messages of this view or term are lost between the groups; none: all messages"},
+		.help = "view or term to which the partition is limited: only its messages are lost between the groups. With "
+				"`none`, all messages between the groups are lost"},
 	FAULT_WINDOW(struct fault_partition),
 	PARAM_END,
 };
@@ -213,8 +214,8 @@ static void partition_draw(struct drawing *drawing)
 
 const struct fault fault_partition = {
 	.plugin = {PLUGIN("partition", partition_params, struct fault_partition),
-		.summary = "validators reach only members of their own group", .finish = partition_finish,
-		.facts = "loses messages, works in meshes"},
+		.summary = "splits the network, so that validators can reach only the members of their own group",
+		.finish = partition_finish, .facts = "loses messages, works in meshes"},
 	.schedule = partition_schedule,
 	.draw = partition_draw,
 	.idle_reason = "no message was sent from one group to another",
@@ -224,11 +225,11 @@ const struct fault fault_partition = {
 
 static const struct param cut_params[] = {
 	FAULT_NODES(struct fault_cut, from, "from_nodes", 0,
-		"senders whose messages are lost, or leader: the leader at the beginning of the fault; default: "
-		"everyone"),
+		"senders whose messages are lost, or `leader` for the validator that leads when the fault begins. By "
+		"default, all senders are affected"),
 	FAULT_NODES(struct fault_cut, to, "to_nodes", 0,
-		"receivers that the messages do not reach, or leader: the leader at the beginning of the fault; "
-		"default: everyone"),
+		"receivers that the messages do not reach, or `leader` for the validator that leads when the fault "
+		"begins. By default, all receivers are affected"),
 	FAULT_WINDOW(struct fault_cut),
 	PARAM_END,
 };
@@ -308,15 +309,18 @@ const struct fault fault_cut = {
 
 static const struct param flap_params[] = {
 	FAULT_NODES(struct fault_flap, nodes, "nodes", 0,
-		"validators that lose all links, in both directions, or leader: the leader at the beginning of "
-		"the fault"),
-	FAULT_NODES(struct fault_flap, from, "from_nodes", 0, "for one direction only: senders whose messages are lost"),
-	FAULT_NODES(
-		struct fault_flap, to, "to_nodes", 0, "for one direction only: receivers that the messages do not reach"),
+		"validators whose links all go down, in both directions, or `leader` for the validator that leads "
+		"when the fault begins"),
+	FAULT_NODES(struct fault_flap, from, "from_nodes", 0,
+		"senders whose messages are lost while the links are down. Use this instead of `nodes` to affect "
+		"only one direction"),
+	FAULT_NODES(struct fault_flap, to, "to_nodes", 0,
+		"receivers that get no messages while the links are down. Use this instead of `nodes` to affect only "
+		"one direction"),
 	{PARAM(DURATION, "down", struct fault_flap, down_ns), .flags = PARAM_REQUIRED, RANGE(1000, 9e18), .unit = "s",
-		.help = "time that the links are down, starting at `from`"},
+		.help = "time for which the links stay down in each cycle. The first outage begins at the time `from`"},
 	{PARAM(DURATION, "up", struct fault_flap, up_ns), .flags = PARAM_REQUIRED, RANGE(1000, 9e18), .unit = "s",
-		.help = "time that the links are up before they go down again"},
+		.help = "time for which the links stay up before they go down again"},
 	FAULT_WINDOW(struct fault_flap),
 	PARAM_END,
 };
@@ -408,10 +412,11 @@ const struct fault fault_flap = {
 
 static const struct param isolate_params[] = {
 	FAULT_NODES(struct fault_isolate, nodes, "nodes", PARAM_REQUIRED,
-		"validators that are each cut off from all others, or leader: the leader at the beginning of the "
-		"fault"),
+		"validators that are each cut off from all others, or `leader` for the validator that leads when the "
+		"fault begins"),
 	{PARAM(BOOL, "follow", struct fault_isolate, follow), .fallback = "off",
-		.help = "on: when the leader changes, the isolation moves from the old leader to the new one"},
+		.help = "whether the isolation follows the leadership, so that it moves from the old leader to the new one "
+				"after each leader change"},
 	FAULT_WINDOW(struct fault_isolate),
 	PARAM_END,
 };

@@ -12,19 +12,19 @@
 
 #define FAULT_TIMES(type) \
 	{PARAM(DURATION, "from", type, common.from_ns), .flags = PARAM_BEGINS, .fallback = "0 s", .unit = "s", \
-		.help = "beginning of the fault"}, \
+		.help = "time at which the fault begins"}, \
 	{ \
-		PARAM(DURATION, "until", type, common.until_ns), .no_limit = {"off", SIM_NEVER}, .fallback = "off", \
-														 .unit = "s", \
-														 .help = "end of the fault (exclusive); off: never" \
+		PARAM(DURATION, "until", type, common.until_ns), \
+			.no_limit = {"off", SIM_NEVER}, .fallback = "off", .unit = "s", \
+			.help = "time at which the fault ends (exclusive). With `off`, it never ends" \
 	}
 
 #define FAULT_WINDOW(type) \
 	FAULT_TIMES(type), \
 	{ \
-		PARAM(DURATION, "lasts", type, common.lasts_ns), .no_limit = {"off", SIM_NEVER}, .flags = PARAM_EXCLUDE_MIN, \
-														 RANGE(0, 9e18), .fallback = "off", .unit = "s", \
-														 .help = "length of the fault, instead of `until`" \
+		PARAM(DURATION, "lasts", type, common.lasts_ns), \
+			.no_limit = {"off", SIM_NEVER}, .flags = PARAM_EXCLUDE_MIN, RANGE(0, 9e18), .fallback = "off", \
+			.unit = "s", .help = "duration of the fault, as an alternative to giving its end in `until`" \
 	}
 
 #define FAULT_PROBABILITY(type, what) \
@@ -36,7 +36,8 @@
 	{ \
 		PARAM(CHOICE, "among", type, among), \
 			.choices = "validators|all", .fallback = "validators", \
-			.help = "affected messages: only those between validators, or also those from and to clients" \
+			.help = "which messages are affected: only those between validators, or also those to and from " \
+					"clients" \
 	}
 
 #define FAULT_NODES(type, field, key, required, what) \

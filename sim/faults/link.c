@@ -97,13 +97,15 @@ static void link_schedule(struct world *world, const struct fault_common *common
 
 static const struct param slow_params[] = {
 	FAULT_NODES(struct fault_slow_link, from, "from_nodes", 0,
-		"senders of slow messages, or leader: the leader at the beginning of the fault; default: everyone"),
+		"senders whose messages are slowed down, or `leader` for the validator that leads when the fault "
+		"begins. By default, all senders are affected"),
 	FAULT_NODES(struct fault_slow_link, to, "to_nodes", 0,
-		"receivers of slow messages, or leader: the leader at the beginning of the fault; default: everyone"),
+		"receivers whose incoming messages are slowed down, or `leader` for the validator that leads when "
+		"the fault begins. By default, all receivers are affected"),
 	{PARAM(PLUGIN, "delay", struct fault_slow_link, delay), .fallback = "none", .registry = &latency_extra_registry,
-		.help = "delay added to that of the network: a duration or a distribution of delays"},
+		.help = "extra delay that is added to the network's delay, as a duration or a distribution of delays"},
 	{PARAM(REAL, "factor", struct fault_slow_link, factor), RANGE(0, 1e9), .fallback = "1",
-		.help = "factor on the network's delay"},
+		.help = "factor by which the network's delay is multiplied"},
 	FAULT_WINDOW(struct fault_slow_link),
 	PARAM_END,
 };
@@ -190,7 +192,7 @@ static const struct param duplicate_params[] = {
 	{PARAM(INT, "copies", struct fault_duplicate, copies), RANGE(1, 100), .fallback = "1",
 		.help = "number of additional copies"},
 	{PARAM(DURATION, "delay", struct fault_duplicate, delay_ns), .fallback = "0 s", .unit = "s",
-		.help = "delay of each copy after the previous one"},
+		.help = "time between the arrivals of successive copies of a message"},
 	FAULT_AMONG(struct fault_duplicate),
 	FAULT_WINDOW(struct fault_duplicate),
 	PARAM_END,
@@ -235,11 +237,12 @@ const struct fault fault_duplicate = {
 /* reorder */
 
 static const struct param reorder_params[] = {
-	FAULT_PROBABILITY(struct fault_reorder, "probability that a copy of a message is delayed, independently of others"),
+	FAULT_PROBABILITY(struct fault_reorder,
+		"probability that a message is delayed, drawn independently for each message and receiver"),
 	{PARAM(DURATION, "delay", struct fault_reorder, delay_ns), .flags = PARAM_REQUIRED | PARAM_EXCLUDE_MIN,
 		RANGE(0, 9e18), .unit = "s",
-		.help =
-			"maximum of the added delay, which is uniformly distributed; later messages can overtake a delayed one"},
+		.help = "maximum extra delay of a delayed message; the actual delay is drawn uniformly up to this limit. "
+				"Later messages can overtake a delayed one"},
 	FAULT_AMONG(struct fault_reorder),
 	FAULT_WINDOW(struct fault_reorder),
 	PARAM_END,
@@ -286,14 +289,13 @@ const struct fault fault_reorder = {
 static const struct param stabilise_params[] = {
 	{PARAM(DURATION, "at", struct fault_stabilise, common.until_ns), .flags = PARAM_REQUIRED | PARAM_EXCLUDE_MIN,
 		RANGE(0, 9e18), .unit = "s",
-		.help = "global stabilisation time, after which only the network's ordinary delays apply"},
+		.help = "global stabilisation time (GST), after which messages have only the network's ordinary delays"},
 	{PARAM(PLUGIN, "delay", struct fault_stabilise, delay), .flags = PARAM_REQUIRED,
 		.registry = &latency_extra_registry,
-		.help =
-			"delay added to messages sent before `at`, as a duration or a distribution of delays; they arrive no later "
-			"than `at` plus their ordinary delay"},
+		.help = "extra delay of messages that are sent before the stabilisation time `at`, as a duration or a "
+				"distribution of delays. Such a message arrives no later than `at` plus its ordinary delay"},
 	{PARAM(REAL, "loss", struct fault_stabilise, loss), RANGE(0, 1), .fallback = "0",
-		.help = "probability that a message that would arrive before `at` is lost"},
+		.help = "probability that a message is lost if it would arrive before the stabilisation time `at`"},
 	PARAM_END,
 };
 

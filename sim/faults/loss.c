@@ -3,8 +3,8 @@
 
 #define PARAMS(what) \
 	{ \
-		FAULT_PROBABILITY( \
-			struct fault_loss, "probability that a copy of a message is " what ", independently of others"), \
+		FAULT_PROBABILITY(struct fault_loss, \
+			"probability that a message is " what ", drawn independently for each message and receiver"), \
 			FAULT_AMONG(struct fault_loss), FAULT_WINDOW(struct fault_loss), PARAM_END \
 	}
 
@@ -76,8 +76,8 @@ static void corrupt_schedule(struct world *world, const void *settings, uint32_t
 }
 
 const struct fault fault_loss = {
-	.plugin = {PLUGIN("loss", loss_params, struct fault_loss), .summary = "each copy of a message may be lost",
-		.finish = fault_finish_window,
+	.plugin = {PLUGIN("loss", loss_params, struct fault_loss),
+		.summary = "messages are lost at random, independently for each receiver", .finish = fault_finish_window,
 		.facts = "loses messages, loses messages at random, may spare clients, works in meshes"},
 	.schedule = loss_schedule,
 	.idle_reason = "it drew no message to lose",
@@ -85,7 +85,8 @@ const struct fault fault_loss = {
 
 const struct fault fault_corrupt = {
 	.plugin = {PLUGIN("corrupt", corrupt_params, struct fault_loss),
-		.summary = "messages arrive damaged; receivers pay the usual processing cost and discard them",
+		.summary = "messages are corrupted at random. Receivers spend the usual CPU time on them, and then discard "
+				   "them",
 		.finish = fault_finish_window, .facts = "loses messages, loses messages at random, may spare clients"},
 	.schedule = corrupt_schedule,
 	.idle_reason = "it drew no message to corrupt",

@@ -18,40 +18,51 @@
 
 static const struct param params[] = {
 	{PARAM(NAMES, "message", struct fault_rule, message), .fallback = "all",
-		.help = "kinds of messages that match: the protocol's, or request, reply, hint, read; all: any. "
-				"A mempool adds submission, batch, batch-ack, batch-fetch, batch-copy, "
-				"primary-header, primary-vote and primary-certificate. "
-				"`membership` adds handover, members, members-query, history-fetch and history"},
+		.help = "message types to which the rule applies, or `all`. Use the protocol's own types (see `synod list "
+				"PROTOCOL`), or the client messages request, reply, hint and read. A mempool adds the types "
+				"submission, batch, batch-ack, batch-fetch, batch-copy, primary-header, primary-vote and "
+				"primary-certificate. `membership` adds handover, members, members-query, history-fetch and history"},
 	FAULT_NODES(struct fault_rule, from, "from_nodes", PARAM_CLIENTS,
-		"senders: validators and clients such as `client 0`, or leader: the leader at that time; "
-		"default: everyone, including clients"),
+		"senders whose messages the rule matches. List validators or clients (such as `client 0`), or write "
+		"`leader` for the leader at that time. By default, all senders match, including clients"),
 	FAULT_NODES(struct fault_rule, to, "to_nodes", PARAM_CLIENTS,
-		"receivers: validators and clients such as `client 0`, or leader: the leader at that time; "
-		"default: everyone, including clients"),
-	NUMBER(view, "view", "view of the message; none: any"),
-	NUMBER(term, "term", "term of the message, another word for `view`; none: any"),
+		"receivers whose incoming messages the rule matches. List validators or clients (such as `client "
+		"0`), or write `leader` for the leader at that time. By default, all receivers match, including "
+		"clients"),
+	NUMBER(view, "view",
+		"view that a message must belong to for the rule to match. With `none`, messages of any view match"),
+	NUMBER(term, "term",
+		"term that a message must belong to for the rule to match; a synonym of `view`. With `none`, "
+		"messages of any term match"),
 	NUMBER(instance, "instance",
-		"instance of the message (PBFT: sequence number; Raft: index of the last entry before the "
-		"appended ones); none: any"),
+		"instance that a message must belong to for the rule to match. In PBFT this is the sequence number, "
+		"and in Raft it is the index of the log entry that precedes the appended ones. With `none`, messages "
+		"of any instance match"),
 	{PARAM(NAMES, "fields", struct fault_rule, fields),
-		.help = "field values of the message, such as [prev_log_index = 7]; `synod list PROTOCOL` shows the "
-				"fields, `synod trace` their values"},
-	NUMBER(nth, "nth", "number of the matching copy to act on, counted from 1; none: all"),
+		.help = "values that a message's fields must have for the rule to match, such as [prev_log_index = 7]. "
+				"`synod list PROTOCOL` shows the fields, and `synod trace` shows their values in a run"},
+	NUMBER(nth, "nth",
+		"which of the matching messages the rule acts on, counted from 1. A message to several receivers is "
+		"counted once per receiver. With `none`, the rule acts on all of them"),
 	{PARAM(CHOICE, "action", struct fault_rule, action), .flags = PARAM_REQUIRED,
 		.choices = "drop|hold|delay|duplicate|replace|restart|crash",
-		.help =
-			"drop: the message is lost; hold: it arrives when released; delay: it arrives later; duplicate: "
-			"it arrives more than once; replace: its content changes (its sender is Byzantine); restart: its sender "
-			"restarts after sending it, once; crash: its sender is then down until `until`"},
+		.help = "what happens to a matching message. `drop` loses it, `hold` keeps it back until the time `release`, "
+				"`delay` delivers it later, and `duplicate` delivers it more than once. `replace` changes its "
+				"content, which makes its sender Byzantine. `restart` restarts the sender once, just after it has "
+				"sent the message. `crash` crashes the sender at that moment, and keeps it down until the time "
+				"`until`"},
 	{PARAM(NAMES, "with", struct fault_rule, with), .when = "action = replace",
-		.help = "replace: new values of fields, such as [round = next]: a number, next, previous, none, or earlier for "
-				"the value in an earlier message of this kind; unset: a forged proposal, vote or certificate"},
+		.help = "new field values for `action: replace`, such as [round = next]. A value can be a number, `next`, "
+				"`previous`, `none`, or `earlier`, which reuses the value from an earlier message of the same type. "
+				"If unset, the message is replaced with a forged proposal, vote or certificate"},
 	{PARAM(DURATION, "delay", struct fault_rule, delay_ns), .fallback = "0 s", .unit = "s",
-		.help = "delay: additional delay; duplicate: delay of each copy after the previous one"},
+		.help = "extra delay of a matching message, for `action: delay`. For `action: duplicate`, it is the time "
+				"between successive copies"},
 	{PARAM(DURATION, "release", struct fault_rule, release_ns), .flags = PARAM_AUTO, .fallback = "auto", .unit = "s",
-		.help = "hold: time of the release; auto: `until`"},
+		.help = "time at which held messages are released, for `action: hold`. With `auto`, they are released when "
+				"the fault ends (`until`)"},
 	{PARAM(INT, "copies", struct fault_rule, copies), RANGE(1, 100), .fallback = "1",
-		.help = "duplicate: number of additional copies"},
+		.help = "number of additional copies of a matching message, for `action: duplicate`"},
 	FAULT_WINDOW(struct fault_rule),
 	PARAM_END,
 };
@@ -673,7 +684,8 @@ static void explain_idle(const void *settings, char reason[256])
 
 const struct fault fault_rule = {
 	.plugin = {PLUGIN("rule", params, struct fault_rule),
-		.summary = "individual messages are dropped, held, delayed, duplicated or replaced, or their senders crash",
+		.summary = "selects individual messages and drops, holds, delays, duplicates or replaces them, or crashes "
+				   "their sender",
 		.finish = finish,
 		.facts = "loses messages if action = drop, repeats messages if action = duplicate, "
 				 "delays messages if action = delay, makes senders attackers if action = replace"},

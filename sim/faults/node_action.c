@@ -5,23 +5,28 @@ static const char *const action_names[] = {"campaign", "propose", "transfer", "r
 
 static const struct param params[] = {
 	{PARAM(DURATION, "at", struct fault_step, common.from_ns), .flags = PARAM_REQUIRED | PARAM_BEGINS, .unit = "s",
-		.help = "when"},
+		.help = "time at which the validator performs the action"},
 	FAULT_NODES(struct fault_step, node, "node", PARAM_REQUIRED,
-		"validator that takes the step, or leader: the leader at that time"),
+		"validator that performs the action, or `leader` for the leader at that time"),
 	{PARAM(CHOICE, "action", struct fault_step, action), .flags = PARAM_REQUIRED,
 		.choices = "campaign|propose|transfer|restart|change-membership",
-		.help = "campaign: start an election or view change; propose: send waiting transactions; transfer: hand "
-				"over the lead; restart: crash and restart at once; change-membership: change the members"},
+		.help = "action that the validator performs. `campaign` starts an election or a view change, `propose` "
+				"proposes the waiting transactions, and `transfer` hands the leadership to another validator. "
+				"`restart` crashes the validator and restarts it at once, and `change-membership` changes the set of "
+				"members"},
 	{PARAM(INT, "to", struct fault_step, to), .flags = PARAM_NONE, .fallback = "none", .unit = "validator",
-		.help = "transfer: the new leader; none: the leader chooses"},
+		.help = "validator that becomes the leader, for `action: transfer`. With `none`, the current leader chooses "
+				"its successor"},
 	FAULT_NODES(struct fault_step, members, "members", PARAM_SEATS,
-		"change-membership: the new voters; with `membership`, in the order of their seats"),
+		"new voting members, for `action: change-membership`. If the scenario uses the key `membership`, the "
+		"order of this list determines their seats"),
 	FAULT_NODES(struct fault_step, learners, "learners", 0,
-		"change-membership: the new learners, which receive the log without a vote"),
+		"new learners, which receive the log but do not vote, for `action: change-membership`"),
 	{PARAM(BOOL, "joint", struct fault_step, joint), .fallback = "on",
-		.help = "change-membership: use joint consensus (on), or change one server at a time (off)"},
+		.help = "whether `action: change-membership` uses joint consensus (`on`), or changes one server at a time "
+				"(`off`)"},
 	{PARAM(BOOL, "force", struct fault_step, force), .fallback = "off",
-		.help = "campaign: start a new term at once, without a pre-vote"},
+		.help = "whether `action: campaign` starts a new term at once, without a pre-vote"},
 	PARAM_END,
 };
 
@@ -182,8 +187,8 @@ static void explain_idle(const void *settings, char reason[256])
 
 const struct fault fault_step = {
 	.plugin = {PLUGIN("step", params, struct fault_step),
-		.summary = "a validator takes a step of the protocol at a given time", .finish = finish,
-		.facts = "happens once, has a planned outage if action = restart"},
+		.summary = "makes a validator perform a protocol action at a given time, such as starting an election",
+		.finish = finish, .facts = "happens once, has a planned outage if action = restart"},
 	.schedule = schedule,
 	.draw = draw,
 	.explain_idle = explain_idle,
