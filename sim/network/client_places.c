@@ -14,15 +14,16 @@ extern const struct latency_model latency_model_regions;
 
 static const struct param params[] = {
 	{PARAM(NAMES, "beside", struct client_places, beside),
-		.help = "validators, or all, beside which the clients are, in turn; a client reaches other validators with "
-				"the delays of its own"},
+		.help = "validators next to which the clients are located, as a list or `all`. Clients are assigned to these "
+				"validators in round-robin order. A client reaches its own validator without delay, and the others "
+				"with the same delays as that validator"},
 	{PARAM(NAMES, "regions", struct client_places, regions),
-		.help =
-			"regions of the clients, in turn, from the matrix of `network.latency`; a client's own validator is the "
-			"nearest one"},
+		.help = "regions in which the clients are located, named as in the matrix of `network.latency`. Clients are "
+				"assigned to these regions in round-robin order, and each treats the nearest validator as its own"},
 	{PARAM(PLUGIN, "latency", struct client_places, latency), .fallback = "none", .registry = &latency_extra_registry,
-		.help = "one-way delay of the clients' messages, in addition to that of their place; without `beside` and "
-				"`regions`, it replaces `network.latency`"},
+		.help = "extra one-way delay of messages to and from clients, which is added to the delay that follows from "
+				"their location. If neither `beside` nor `regions` is set, it replaces `network.latency` for these "
+				"messages"},
 	PARAM_END,
 };
 
@@ -57,7 +58,8 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 }
 
 static const struct plugin placed = {PLUGIN("placed", params, struct client_places),
-	.summary = "clients beside given validators or in given regions, with a delay of their own", .finish = finish};
+	.summary = "places the clients next to given validators or in given regions, optionally with an extra delay",
+	.finish = finish};
 
 const struct registry client_places_registry = {
 	.sort = "placement",

@@ -26,20 +26,22 @@
 
 static const struct param params[] = {
 	{PARAM(BOOL, "nagle", struct transport_settings, nagle), .fallback = "off",
-		.help = "on: a small message waits for the acknowledgement of the previous one, as in programs that do not set "
-				"TCP_NODELAY"},
+		.help = "whether Nagle's algorithm is used, as in programs that do not set TCP_NODELAY. A small message then "
+				"waits until the previous small message is acknowledged"},
 	{PARAM(BYTES, "window", struct transport_settings, window_bytes), .no_limit = {"unlimited|off", INT64_MAX},
 		RANGE(4000, 1e12), .fallback = "unlimited", .unit = "bytes",
-		.help = "most bytes that one connection has under way without an acknowledgement"},
+		.help = "maximum number of unacknowledged bytes in flight on one connection"},
 	{PARAM(CHOICE, "slow_start", struct transport_settings, slow_start), .choices = "off|on|once", .fallback = "off",
-		.help = "on: a connection sends 14 kB in its first round trip and twice as much in each further one, and falls "
-				"back while it is idle, as by default in Linux; once: it never falls back, as with "
+		.help = "whether connections use TCP slow start, in which they send 14 kB in the first round trip, and twice "
+				"as much in each further one. With `on`, the congestion window shrinks again while a connection is "
+				"idle, which is the default in Linux. With `once`, it never shrinks, as with "
 				"tcp_slow_start_after_idle=0"},
 	PARAM_END,
 };
 
 static const struct plugin tcp = {PLUGIN("tcp", params, struct transport_settings),
-	.summary = "connections: messages arrive in order, and those that `network.loss` takes are sent again"};
+	.summary = "TCP connections: messages arrive in order, and those lost through `network.loss` are "
+			   "retransmitted"};
 
 const struct registry transport_registry = {
 	.sort = "transport",

@@ -8,25 +8,31 @@ static const struct param params[] = {
 		.fallback = "all", .unit = "validators",
 		.help = "number of peers, chosen at random each time, to which a validator forwards a message"},
 	{PARAM(CHOICE, "push", struct gossip_settings, push), .choices = "on|lazy|bitcoin", .fallback = "on",
-		.help = "on: send the message itself; lazy: announce it and send it on request; bitcoin: as lazy, but after a "
-				"validation, only to peers that have not announced it, and optionally with compact blocks"},
+		.help = "how a validator passes a message on to its peers. With `on`, it sends the whole message. With "
+				"`lazy`, it announces the message, and sends it only on request. `bitcoin` is like `lazy`, but the "
+				"validator first validates the message, announces it only to peers that have not announced it "
+				"themselves, and may use compact blocks"},
 	{PARAM(DURATION, "validation", struct gossip_settings, validation_ns), RANGE(0, 1e12), .fallback = "0 s",
 		.unit = "s", .when = "push = bitcoin",
-		.help = "time per MB to validate a message, before a validator uses and announces it. "
-				"It also delays messages for a single validator"},
+		.help = "time per MB that a validator needs to validate a message before it uses or announces it. "
+				"Point-to-point messages are delayed by this time too"},
 	{PARAM(BYTES, "compact", struct gossip_settings, compact_bytes), .flags = PARAM_NONE, RANGE(1, 1e9),
 		.fallback = "none", .when = "push = bitcoin",
-		.help = "size of a compact block (BIP 152), which is sent in place of any larger block; none: whole blocks"},
+		.help = "size of a compact block (BIP 152), which is sent in place of any larger block. With `none`, whole "
+				"blocks are sent"},
 	{PARAM(REAL, "incomplete", struct gossip_settings, incomplete), .flags = PARAM_PERCENT, RANGE(0, 1),
 		.fallback = "0", .when = "compact != none",
-		.help = "probability that a validator lacks transactions of a compact block, and needs a further round trip"},
+		.help = "probability that a validator is missing some transactions of a compact block, and needs another "
+				"round trip to fetch them"},
 	{PARAM(REAL, "missing", struct gossip_settings, missing), .flags = PARAM_PERCENT, RANGE(0, 1), .fallback = "0.1",
-		.when = "incomplete > 0", .help = "size of these missing transactions, as a share of the block"},
+		.when = "incomplete > 0",
+		.help = "size of the transactions that a validator must fetch when a compact block is incomplete, as a "
+				"fraction of the full block"},
 	{PARAM(INT, "high_bandwidth", struct gossip_settings, high_bandwidth), RANGE(0, 100), .fallback = "3",
 		.unit = "validators", .when = "compact != none",
-		.help =
-			"number of peers that send a validator compact blocks without a request, before validating them: the last "
-			"ones that brought it a block first; BIP 152 allows at most three"},
+		.help = "number of peers that push compact blocks to a validator unasked, before validating them (the "
+				"high-bandwidth mode of BIP 152, which allows at most three). A validator chooses the peers that "
+				"were most recently the first to deliver a block"},
 #ifdef SYNOD_PLANTED
 	{PARAM(BOOL, "forgets", struct gossip_settings, forgets), .fallback = "off",
 		.help = "an intentional bug, for tests"},

@@ -84,8 +84,8 @@ static sim_time uniform_p999_ns(const void *settings, uint32_t n_validators)
 }
 
 static const struct latency_model model_uniform = {
-	.plugin = {PLUGIN("uniform", uniform_params, struct uniform), .summary = "uniform between two bounds",
-		.finish = uniform_finish},
+	.plugin = {PLUGIN("uniform", uniform_params, struct uniform),
+		.summary = "delays drawn uniformly between a minimum and a maximum", .finish = uniform_finish},
 	.draw = uniform_draw,
 	.p999_ns = uniform_p999_ns,
 };
@@ -96,9 +96,9 @@ struct normal {
 
 static const struct param normal_params[] = {
 	{PARAM(DURATION, "mean", struct normal, mean_ns), .flags = PARAM_REQUIRED, .unit = "s",
-		.help = "mean, before clipping at 0"},
+		.help = "mean of the normal distribution, before negative delays are clipped to 0"},
 	{PARAM(DURATION, "sd", struct normal, sd_ns), .flags = PARAM_REQUIRED, .unit = "s",
-		.help = "standard deviation, before clipping at 0"},
+		.help = "standard deviation of the normal distribution, before negative delays are clipped to 0"},
 	PARAM_END,
 };
 
@@ -136,7 +136,8 @@ static sim_time normal_p999_ns(const void *settings, uint32_t n_validators)
 }
 
 static const struct latency_model model_normal = {
-	.plugin = {PLUGIN("normal", normal_params, struct normal), .summary = "normal, clipped at 0"},
+	.plugin = {PLUGIN("normal", normal_params, struct normal),
+		.summary = "normally distributed delays, with negative values clipped to 0"},
 	.draw = normal_draw,
 	.draw_two = normal_draw_two,
 	.p999_ns = normal_p999_ns,
@@ -197,7 +198,7 @@ static sim_time lognormal_p999_ns(const void *settings, uint32_t n_validators)
 
 static const struct latency_model model_lognormal = {
 	.plugin = {PLUGIN("lognormal", lognormal_params, struct lognormal),
-		.summary = "lognormal, with a long tail of late messages"},
+		.summary = "lognormally distributed delays, which have a long tail of late messages"},
 	.draw = lognormal_draw,
 	.draw_two = lognormal_draw_two,
 	.p999_ns = lognormal_p999_ns,
@@ -209,9 +210,9 @@ struct exponential {
 
 static const struct param exponential_params[] = {
 	{PARAM(DURATION, "mean", struct exponential, mean_ns), .flags = PARAM_REQUIRED, .unit = "s",
-		.help = "mean of the exponential part, without min"},
+		.help = "mean of the exponentially distributed part of the delay, which is added to `min`"},
 	{PARAM(DURATION, "min", struct exponential, min_ns), .fallback = "0 s", .unit = "s",
-		.help = "minimum delay, added to the exponential part"},
+		.help = "minimum delay, to which the exponentially distributed part is added"},
 	PARAM_END,
 };
 
@@ -237,7 +238,7 @@ static sim_time exponential_p999_ns(const void *settings, uint32_t n_validators)
 
 static const struct latency_model model_exponential = {
 	.plugin = {PLUGIN("exponential", exponential_params, struct exponential),
-		.summary = "exponential, above a minimum"},
+		.summary = "a fixed minimum delay plus an exponentially distributed part"},
 	.draw = exponential_draw,
 	.p999_ns = exponential_p999_ns,
 };

@@ -8,13 +8,15 @@
 static const struct param regions_params[] = {
 	{PARAM(MATRIX, "matrix", struct latency_regions, matrix), .fallback = "aws", .builtin = regions_builtin,
 		.unit = "ms", .columns = "delay (ms, round trip)",
-		.help =
-			"matrix of round-trip times: aws (use1, usw2, euw1, euc1, apne1, apse1, apse2, sae1), aws-bftsmart (usw2, "
-			"euw1, sae1, apse2), azure (east-us, west-us, north-central-us, sweden-central, germany-west-central, uk-south, france-central, australia-east, japan-east), internet (na, eu, sa, ap, jp, au), or a CSV file in ms"},
+		.help = "matrix of the round-trip times between regions. Give a CSV file with times in ms, or one of these "
+				"built-in matrices, listed with their regions: aws (use1, usw2, euw1, euc1, apne1, apse1, apse2, "
+				"sae1), aws-bftsmart (usw2, euw1, sae1, apse2), azure (east-us, west-us, north-central-us, "
+				"sweden-central, germany-west-central, uk-south, france-central, australia-east, japan-east), "
+				"internet (na, eu, sa, ap, jp, au)"},
 	{PARAM(NAMES, "place", struct latency_regions, place), .facts = "places validators in regions",
-		.help =
-			"regions of the validators, by their names in the matrix or in full (us-east-1); a list that is too short "
-			"starts again from its beginning; default: all regions of the matrix"},
+		.help = "list with the region of each validator. Use the names in the matrix, or full names such as "
+				"us-east-1. If there are more validators than entries, the list is repeated. By default, validators "
+				"are spread over all regions of the matrix"},
 	{PARAM(PLUGIN, "jitter", struct latency_regions, jitter), .fallback = "none", .registry = &latency_extra_registry,
 		.help = "random delay added to each message"},
 	PARAM_END,
@@ -111,7 +113,9 @@ static sim_time regions_p999_ns(const void *settings, uint32_t n_validators)
 
 const struct latency_model latency_model_regions = {
 	.plugin = {PLUGIN("regions", regions_params, struct latency_regions),
-		.summary = "half the round-trip time between the validators' regions", .finish = regions_finish},
+		.summary = "geographic delays: each validator is in a region, and a message takes half of the round-trip "
+				   "time between the two regions",
+		.finish = regions_finish},
 	.draw = regions_draw,
 	.p999_ns = regions_p999_ns,
 };

@@ -17,7 +17,8 @@ struct pareto {
 static const struct param pareto_params[] = {
 	{PARAM(DURATION, "min", struct pareto, min_ns), .flags = PARAM_REQUIRED, .unit = "s", .help = "minimum delay"},
 	{PARAM(REAL, "shape", struct pareto, shape), .flags = PARAM_REQUIRED | PARAM_EXCLUDE_MIN, RANGE(0, 1000),
-		.help = "exponent of the tail: P(delay > x) = (min / x)^shape; the mean is finite above 1"},
+		.help = "tail exponent of the Pareto distribution: P(delay > x) = (min / x)^shape. The mean delay is finite "
+				"only if the exponent is above 1"},
 	PARAM_END,
 };
 
@@ -46,7 +47,8 @@ static sim_time pareto_p999_ns(const void *settings, uint32_t n_validators)
 }
 
 const struct latency_model latency_model_pareto = {
-	.plugin = {PLUGIN("pareto", pareto_params, struct pareto), .summary = "Pareto, with a heavy tail above a minimum"},
+	.plugin = {PLUGIN("pareto", pareto_params, struct pareto),
+		.summary = "Pareto-distributed delays, which have a minimum and a heavy tail"},
 	.draw = pareto_draw,
 	.p999_ns = pareto_p999_ns,
 };
@@ -60,9 +62,10 @@ struct empirical {
 static const struct param empirical_params[] = {
 	{PARAM(TABLE, "file", struct empirical, samples), .flags = PARAM_REQUIRED, .unit = "ms",
 		.columns = "delay/any (ms, one way)",
-		.help = "a CSV file with a column of one-way delays in ms, drawn with equal probability"},
+		.help = "CSV file with a column of measured one-way delays in ms. Each message gets one of these delays, "
+				"drawn at random"},
 	{PARAM(STRING, "column", struct empirical, column), .flags = PARAM_NONE | PARAM_HEADING, .fallback = "none",
-		.help = "heading of the column with the delays; none: the column called delay or latency"},
+		.help = "name of the column that holds the delays. With `none`, the column called delay or latency is used"},
 	PARAM_END,
 };
 
@@ -113,8 +116,8 @@ static sim_time empirical_p999_ns(const void *settings, uint32_t n_validators)
 }
 
 const struct latency_model latency_model_empirical = {
-	.plugin = {PLUGIN("empirical", empirical_params, struct empirical), .summary = "measured delays, drawn from a file",
-		.finish = empirical_finish},
+	.plugin = {PLUGIN("empirical", empirical_params, struct empirical),
+		.summary = "delays drawn at random from a file of measurements", .finish = empirical_finish},
 	.draw = empirical_draw,
 	.p999_ns = empirical_p999_ns,
 };

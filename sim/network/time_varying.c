@@ -103,14 +103,16 @@ static const struct param params[] = {
 	{PARAM(INT, "degree", struct time_varying, degree), RANGE(1, 1e6), .fallback = "2", .unit = "validators",
 		.help = "number of peers to which each validator sends in a round"},
 	{PARAM(BOOL, "directed", struct time_varying, is_directed), .fallback = "off",
-		.help =
-			"off: a regular graph whose links carry both directions (EL-Oracle); on: each validator draws its own receivers (EL-Local)"},
+		.help = "whether the random graph is directed. With `off`, it is a regular graph with two-way links "
+				"(EL-Oracle in the Epidemic Learning paper). With `on`, each validator draws its own receivers "
+				"(EL-Local)"},
 	PARAM_END,
 };
 
 const struct topology topology_time_varying = {
 	.plugin = {PLUGIN("time-varying", params, struct time_varying),
-		.summary = "for `exchange`: a new random graph in each round, as in Epidemic Learning (de Vos and others 2023)",
+		.summary = "a new random graph in each round, as in Epidemic Learning (de Vos et al. 2023); for the "
+				   "protocol `exchange`",
 		.facts = "needs an exchange, has one-way links if directed = on", .finish = finish},
 	.arcs = draw,
 	.varies = true,

@@ -19,19 +19,20 @@ struct edge_list {
 
 #define LIST_PARAMS \
 	{PARAM(STRING, "column", struct edge_list, column), .flags = PARAM_NONE | PARAM_HEADING, .fallback = "none", \
-		.help = "heading of the column with the delays; none: the column called delay or latency, if there is one"}, \
+		.help = "name of the column that holds the links' delays. With `none`, the column called delay " \
+				"or latency is used, if there is one"}, \
 	{ \
 		PARAM(BOOL, "directed", struct edge_list, is_directed), \
 			.fallback = "off", .facts = "needs an exchange if directed = on", \
-			.help = \
-				"on: under `exchange`, values go only from the source to the target; off: each link carries both directions" \
+			.help = "whether links are one-way under the protocol `exchange`, so that values travel only " \
+					"from a link's source to its target" \
 	}
 
 static const struct param edge_list_params[] = {
 	{PARAM(TABLE, "file", struct edge_list, file), .flags = PARAM_REQUIRED,
 		.columns = "source/from/any (validator)|target/to/any (validator)|[delay/any (ms, one way)]",
-		.help = "a CSV file with one link per row: two validators' numbers from 0 or names, and optionally "
-				"the one-way delay in ms, which replaces the network's latency"},
+		.help = "CSV file with one link per row. A row gives two validators, by name or by index from 0, and "
+				"optionally the link's one-way delay in ms, which replaces `network.latency`"},
 	LIST_PARAMS,
 	PARAM_END,
 };
@@ -40,19 +41,18 @@ static const struct param weighted_params[] = {
 	{PARAM(TABLE, "file", struct edge_list, file), .flags = PARAM_REQUIRED,
 		.columns =
 			"source/from/any (validator)|target/to/any (validator)|weight/any (number)|[delay/any (ms, one way)]",
-		.help =
-			"as for `edges`, with the weight that the target applies to the source's value; a validator's own value gets the rest up to 1. "
-			"Without `directed`, a row also stands for the opposite direction, unless "
-			"that has its own row"},
+		.help = "CSV file with one link per row: its source, its target, and the mixing weight that the target gives "
+				"to the source's value. A validator's own value gets the weight that is left to reach a sum of 1. "
+				"Unless `directed` is on, a row also defines the reverse link, if that has no row of its own"},
 	LIST_PARAMS,
 	PARAM_END,
 };
 
 static const struct param matrix_params[] = {
 	{PARAM(TABLE, "file", struct edge_list, file), .flags = PARAM_REQUIRED, .columns = LINK_MATRIX_COLUMNS,
-		.help =
-			"a square CSV file, whose row i has the weights that validator i applies, with the sum 1; a matrix of only 0 and 1 "
-			"gives the links without weights"},
+		.help = "CSV file with a square matrix. Row i holds the mixing weights that validator i gives to each "
+				"validator's value, and must sum to 1. A matrix that contains only 0 and 1 is read as an adjacency "
+				"matrix without weights"},
 	PARAM_END,
 };
 
@@ -282,21 +282,21 @@ static bool matrix_finish(void *settings, const struct shape *shape, const char 
 #define FROM_FILE .link = edge_list_link, .longest_ns = edge_list_longest_ns, .arcs = edge_list_arcs
 
 const struct topology topology_edges = {
-	.plugin = {PLUGIN("edges", edge_list_params, struct edge_list), .summary = "links from a file",
-		.finish = edge_list_finish},
+	.plugin = {PLUGIN("edges", edge_list_params, struct edge_list),
+		.summary = "a graph whose links are listed in a file", .finish = edge_list_finish},
 	FROM_FILE,
 };
 
 const struct topology topology_weighted_edges = {
 	.plugin = {PLUGIN("weighted-edges", weighted_params, struct edge_list),
-		.summary = "for `exchange`: links with mixing weights from a file", .facts = "needs an exchange",
-		.finish = edge_list_finish},
+		.summary = "a graph whose links and mixing weights are listed in a file; for the protocol `exchange`",
+		.facts = "needs an exchange", .finish = edge_list_finish},
 	FROM_FILE,
 };
 
 const struct topology topology_matrix = {
 	.plugin = {PLUGIN("matrix", matrix_params, struct edge_list),
-		.summary = "for `exchange`: a mixing matrix or an adjacency matrix from a file", .facts = "needs an exchange",
-		.finish = matrix_finish},
+		.summary = "a graph given by a mixing matrix or an adjacency matrix in a file; for the protocol `exchange`",
+		.facts = "needs an exchange", .finish = matrix_finish},
 	FROM_FILE,
 };

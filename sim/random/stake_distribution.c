@@ -24,13 +24,15 @@ static bool fill_zipf(const void *settings, double *out, uint32_t n, char error[
 
 static const struct param zipf_params[] = {
 	{PARAM(REAL, "exponent", struct distribution_zipf, exponent), RANGE(0, 2), .fallback = "1",
-		.help = "exponent: the k-th share is 1 / k^exponent of the first"},
+		.help = "exponent of Zipf's law: the k-th validator's value is 1 / k^exponent times that of the first "
+				"validator"},
 	PARAM_END,
 };
 
 static const struct distribution distribution_zipf = {
 	.plugin = {PLUGIN("zipf", zipf_params, struct distribution_zipf),
-		.summary = "Zipf's law: the k-th share is a fraction 1 / k^exponent of the first"},
+		.summary = "values, such as stakes, that follow Zipf's law: the k-th validator's value is proportional to 1 "
+				   "/ k^exponent"},
 	.fill = fill_zipf,
 };
 
@@ -51,13 +53,14 @@ static bool fill_lognormal(const void *settings, double *out, uint32_t n, char e
 
 static const struct param lognormal_params[] = {
 	{PARAM(REAL, "sigma", struct distribution_lognormal, sigma), RANGE(0, 3), .fallback = "1",
-		.help = "standard deviation of the logarithms"},
+		.help = "standard deviation of the natural logarithm of the values"},
 	PARAM_END,
 };
 
 static const struct distribution distribution_lognormal = {
 	.plugin = {PLUGIN("lognormal", lognormal_params, struct distribution_lognormal),
-		.summary = "log-normal: the validators' values are quantiles of the distribution, at equal steps"},
+		.summary = "values, such as stakes, that follow a lognormal distribution. They are not random: the "
+				   "validators get evenly spaced quantiles, in descending order"},
 	.fill = fill_lognormal,
 };
 
@@ -84,12 +87,14 @@ static const struct param file_params[] = {
 		.columns = "power/stake/votingpower/weight/hashrate/hashpower/share/any|@validator/node/replica/id/index",
 		.help = "a CSV file with one row per validator"},
 	{PARAM(STRING, "column", struct distribution_file, column), .flags = PARAM_NONE | PARAM_HEADING, .fallback = "none",
-		.help = "heading of the column with the values; none: the column that is named like the setting"},
+		.help = "name of the column that holds the values. With `none`, synod looks for a column with a usual name, "
+				"such as stake, power or weight"},
 	PARAM_END,
 };
 
 static const struct distribution distribution_file = {
-	.plugin = {PLUGIN("file", file_params, struct distribution_file), .summary = "values from a file"},
+	.plugin = {PLUGIN("file", file_params, struct distribution_file),
+		.summary = "one value for each validator, such as its stake, read from a file"},
 	.fill = fill_file,
 };
 
