@@ -441,9 +441,10 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 
 static const struct param params[] = {
 	{PARAM(DURATION, "interval", struct eventual_settings, interval_ns), RANGE(SIM_TIMER_MIN, 9e18), .fallback = "1 s",
-		.unit = "s", .own_default = "it separates exchanges, and not blocks",
-		.help = "time between two exchanges that a validator begins, each with one random peer; the first comes at a "
-				"random time of the first interval"},
+		.unit = "s",
+		.own_default = "here, the interval is the time between anti-entropy exchanges, and not between blocks",
+		.help = "time between two anti-entropy exchanges, in each of which a validator synchronises with one random "
+				"peer. Each validator's first exchange happens at a random time within the first interval"},
 	PARAM_END,
 };
 
@@ -460,8 +461,8 @@ static const struct protocol_words words = {.timers = timers};
 
 const struct protocol protocol_eventual = {
 	.plugin = {PLUGIN("eventual", params, struct eventual_settings),
-		.summary = "eventual consistency: validators answer at once, and converge later (Bayou; Terry and others, "
-				   "SOSP 1995)",
+		.summary = "eventual consistency, as in Bayou (Terry et al., SOSP 1995): validators reply to clients at "
+				   "once, and their states converge later",
 		.facts = "promises convergence", .finish = finish},
 	.solo = true,
 	.finality = FINALITY_PROBABLE,

@@ -103,39 +103,52 @@ static bool approximate_finish(void *own, const struct shape *shape, const char 
 
 static const struct param exchange_params[] = {
 	{PARAM(INT, "rounds", struct exchange_settings, rounds), RANGE(1, ROUNDS_MAX), .fallback = "1",
-		.help = "number of exchanges for each item; training has one in each of its `workload.rounds`"},
+		.help = "number of rounds in which validators exchange and aggregate their values for each item. To set the "
+				"number of rounds of a training run, use `workload.rounds` instead"},
 	{PARAM(INT, "wait", struct exchange_settings, wait), .no_limit = {"all", INT64_MAX}, RANGE(0, SIM_NODES_MAX),
 		.fallback = "all",
-		.help =
-			"number of peers whose values a round waits for and uses; 0: validators send nothing, as without links"},
+		.help = "number of peers whose values a validator waits for, and then aggregates, in each round. With 0, "
+				"validators send nothing and work in isolation"},
 	{PARAM(DURATION, "deadline", struct exchange_settings, deadline_ns), .no_limit = {"off", SIM_NEVER},
 		RANGE(SIM_TIMER_MIN, 1e18), .fallback = "off", .unit = "s",
-		.help = "time after sending at which a validator continues with the values that it has"},
+		.help = "maximum time that a validator waits for its peers' values after sending its own. It then continues "
+				"with the values that have arrived"},
 	{PARAM(CHOICE, "weights", struct exchange_settings, weights), .choices = "metropolis|equal",
 		.fallback = "metropolis",
-		.help = "weight of a peer's value in means and in `clipped-gossip`. metropolis: 1 / (1 + the larger number of "
-				"peers of the link's ends), and the rest for the own value; equal: all values weigh the same"},
-	DISTANCE_PARAM("largest distance between honest outputs, in the values' unit; with it, the invariants "
-				   "`honest-range` and `closeness` are checked"),
+		.help = "mixing weights, which the aggregators `mean` and `clipped-gossip` apply to the peers' values. With "
+				"`metropolis`, a link has the weight 1 / (1 + d), where d is the larger degree of its two ends, and "
+				"the validator's own value gets the remaining weight. With `equal`, all values have the same weight"},
+	DISTANCE_PARAM("maximum distance allowed between the outputs of honest validators, in the same unit as these "
+				   "outputs. If it is set, synod checks this limit (invariant `closeness`), and that the outputs lie "
+				   "within the range of the honest inputs (invariant `honest-range`)"),
 	PARAM_END,
 };
 
 static const struct param approximate_params[] = {
 	{PARAM(CHOICE, "rule", struct exchange_settings, rule), .choices = "synchronous|asynchronous",
-		.fallback = "synchronous", .own_default = "it is no rule for choosing a chain",
-		.help = "synchronous (n > 3f): waits for all values or the deadline, and averages every f-th one; asynchronous "
-				"(n > 5f): waits for n - f values, and averages every 2f-th one. Both first drop f at each end"},
+		.fallback = "synchronous",
+		.own_default = "here, `rule` selects a variant of the algorithm, and not a fork-choice rule",
+		.help = "variant of the algorithm. In both variants, a validator sorts the values that it has, and drops the "
+				"f lowest and the f highest. `synchronous` needs n > 3f, waits for all values or until the deadline, "
+				"and averages every f-th remaining value. `asynchronous` needs n > 5f, waits for n - f values, and "
+				"averages every 2f-th remaining value"},
 	{PARAM(INT, "rounds", struct exchange_settings, rounds), .flags = PARAM_AUTO, RANGE(1, ROUNDS_MAX),
-		.fallback = "auto", .own_default = "the rule tells how many rounds reach a distance",
-		.help = "number of exchanges for each item; auto: the fewest that surely shrink `range` to `distance`"},
-	DISTANCE_PARAM("largest distance between honest outputs, in the values' unit; the invariant `closeness` checks it"),
+		.fallback = "auto",
+		.own_default = "the algorithm's convergence rate determines how many rounds are needed to reach `distance`",
+		.help = "number of rounds in which validators exchange their values for each item. `auto` is the smallest "
+				"number that is guaranteed to shrink the spread of the honest values from `range` to `distance`"},
+	DISTANCE_PARAM("maximum distance allowed between the outputs of honest validators, in the same unit as these "
+				   "outputs. A larger distance violates the invariant `closeness`"),
 	{PARAM(REAL, "range", struct exchange_settings, range), .flags = PARAM_NONE, .max = 1e300, .fallback = "none",
-		.when = "rounds = auto", .help = "bound on the distance between the honest inputs of an item"},
+		.when = "rounds = auto",
+		.help = "assumed upper bound on the spread (largest minus smallest) of the honest validators' inputs for an "
+				"item. `rounds: auto` uses it to compute the number of rounds"},
 	{PARAM(DURATION, "deadline", struct exchange_settings, deadline_ns), .flags = PARAM_AUTO,
 		RANGE(SIM_TIMER_MIN, 1e14), .fallback = "auto", .auto_delays = {2}, .auto_min_ns = {SIM_MS}, .unit = "s",
-		.when = "rule = synchronous", .own_default = "the synchronous rule must outlast silent attackers",
-		.help =
-			"assumed bound on the delay of a message; round k of an item ends after k times this time at the latest"},
+		.when = "rule = synchronous",
+		.own_default = "without a deadline, the synchronous variant would wait for ever for a silent attacker",
+		.help = "assumed upper bound on the delay of a message, in the synchronous variant. An item's k-th round "
+				"ends at the latest after k times this duration"},
 	PARAM_END,
 };
 
@@ -233,8 +246,8 @@ static const struct kpi_table kpis[] = {{.kpis = own_kpis, .view = VIEW_RUN}, {0
 
 const struct protocol protocol_exchange = {
 	.plugin = {PLUGIN("exchange", exchange_params, struct exchange_settings),
-		.summary = "no log: each validator sends its value or model to its peers on the topology, applies the "
-				   "aggregator to what it has, and repeats",
+		.summary = "peer-to-peer aggregation without a replicated log, as in decentralized learning: in each round, "
+				   "every validator sends its value or model to its neighbours, and aggregates theirs with its own",
 		.facts = EXCHANGE_FACTS ", needs items if rounds > 1, needs items if distance > 0", .finish = exchange_finish},
 	EXCHANGE_MEMBERS,
 	.solo = true,
@@ -248,8 +261,8 @@ const struct protocol protocol_exchange = {
 
 const struct protocol protocol_approximate = {
 	.plugin = {PLUGIN("approximate", approximate_params, struct exchange_settings),
-		.summary = "approximate agreement: validators exchange their values in rounds until these are close to each "
-				   "other (Dolev and others 1986)",
+		.summary = "approximate agreement (Dolev et al. 1986): validators exchange values in rounds, until their "
+				   "values are close to each other",
 		.facts = EXCHANGE_FACTS ", needs items, assumes reliable links, runs with too few validators",
 		.finish = approximate_finish},
 	EXCHANGE_MEMBERS,

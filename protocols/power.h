@@ -13,7 +13,8 @@
 		PARAM(NUMBERS, "power", type, member), .registry = &distribution_registry, RANGE(0, 1e30), .help = (help_) \
 	}
 #define POWER_HELP \
-	"voting power (stake) of each validator, in any unit; unset: 1 each; validators lead in proportion to it"
+	"voting power (stake) of each validator, in any unit. Validators become leader in " \
+	"proportion to their power. If unset, each has a power of 1"
 
 static inline double power_of(const struct number_list *power, uint32_t who)
 {

@@ -27,13 +27,13 @@ struct sampled {
 
 static const struct param params[] = {
 	{PARAM(DURATION, "base_latency", struct sampled_settings, base_latency_ns), .fallback = "0.8 s", .unit = "s",
-		.help = "mean latency of an answer"},
+		.help = "mean time that it takes to answer an item"},
 	{PARAM(REAL, "variability", struct sampled_settings, variability), RANGE(0, 1), .fallback = "0.15",
-		.help = "standard deviation of the latency, as a share of its mean"},
+		.help = "standard deviation of the latency, as a fraction of its mean"},
 	{PARAM(RATE, "throughput", struct sampled_settings, throughput), .flags = PARAM_EXCLUDE_MIN, RANGE(0, 1e9),
 		.fallback = "85 /s", .unit = "/s", .help = "maximum number of items answered per second"},
 	{PARAM(REAL, "tolerance", struct sampled_settings, tolerance), RANGE(0, 1), .fallback = "0.33",
-		.help = "share of failed validators above which it stops answering"},
+		.help = "largest fraction of the validators that may fail. If more fail, no items are answered"},
 	PARAM_END,
 };
 
@@ -150,8 +150,8 @@ static const struct message_format messages[] = {{done_fields}, {NULL}};
 
 const struct protocol protocol_sampled = {
 	.plugin = {PLUGIN("sampled", params, struct sampled_settings),
-		.summary = "not consensus: answers after a random latency, like tools that only sample latencies; for "
-				   "comparison"},
+		.summary = "baseline that runs no consensus: it answers each item after a random latency, for comparison "
+				   "with tools that only sample latencies from a distribution"},
 	.caveat = "not consensus",
 	.client = CLIENT_BROADCAST,
 	.state_size = sizeof(struct sampled),

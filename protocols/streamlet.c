@@ -67,8 +67,8 @@ static const struct param params[] = {
 		BATCH_PARAM(struct streamlet_settings, BATCH_MAX, "a block"),
 	{PARAM(DURATION, "delta", struct streamlet_settings, delta_ns), .flags = PARAM_AUTO, RANGE(SIM_TIMER_MIN, 1.15e18),
 		.fallback = "auto", .auto_delays = {2}, .auto_min_ns = {SIM_MS}, .unit = "s", .below = "liveness_bound",
-		.help =
-			"assumed maximum message delay; an epoch has time for a proposal and the votes, and lasts twice as long"},
+		.help = "assumed upper bound on the delay of a message. An epoch lasts twice this time, which allows one "
+				"delay for the proposal and one for the votes"},
 	PARAM_END,
 };
 
@@ -432,8 +432,8 @@ static struct protocol_traits traits(const void *settings)
 
 const struct protocol protocol_streamlet = {
 	.plugin = {PLUGIN("streamlet", params, struct streamlet_settings),
-		.summary = "Streamlet (Chan, Shi, AFT 2020): one block per epoch, final after three notarized ones in "
-				   "consecutive epochs",
+		.summary = "Streamlet (Chan, Shi, AFT 2020): one block is proposed per epoch, and finality needs notarized "
+				   "blocks in three consecutive epochs",
 		.finish = finish, .facts = "promises totality, adds retransmission"},
 	.byzantine = true,
 	.ordered = true,

@@ -9,7 +9,8 @@ static const struct param params[] = {
 	GRAPH_PARAMS(struct graph_settings, GRAPH_LEADER_TIMEOUT_PARAM(struct graph_settings), ),
 	SIGNATURES_PARAM(struct narwhal_settings) GRAPH_REPLIES_PARAM,
 	GRAPH_LEADER_PARAMS("|every-second",
-		"; every-second: each turn skips one validator of that order, as in the authors' program, so that half of an even number never lead"),
+		". `every-second` is like `random`, but skips every other validator, as the authors' implementation "
+		"does. If the number of validators is even, half of them then never lead"),
 	PARAM_END,
 };
 

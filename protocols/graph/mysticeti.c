@@ -44,7 +44,8 @@ struct mysticeti {
 static const struct param params[] = {
 	GRAPH_PARAMS(struct graph_settings, GRAPH_LEADER_TIMEOUT_PARAM(struct graph_settings), ),
 	{PARAM(INT, "leaders", struct graph_settings, leaders), .flags = PARAM_N, RANGE(1, SIM_NODES_MAX), .fallback = "1",
-		.help = "leaders per round, whose blocks commit after three message delays; `n`: all validators"},
+		.help = "number of leaders in each round, or `n` to make every validator a leader. A leader's block commits "
+				"after three message delays, which is sooner than other blocks"},
 	GRAPH_REPLIES_PARAM,
 	GRAPH_LEADER_PARAMS("", ""),
 	PARAM_END,

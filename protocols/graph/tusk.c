@@ -37,14 +37,16 @@ static const struct param params[] = {
 	GRAPH_PARAMS(struct graph_settings, ),
 	SIGNATURES_PARAM(struct narwhal_settings) GRAPH_REPLIES_PARAM,
 	{PARAM(CHOICE, "coin", struct tusk_settings, coin), .choices = "quorum|next-round", .fallback = "quorum",
-		.help =
-			"when a validator learns the leader of a wave: with a quorum of blocks in the wave's third round, as in "
-			"the paper, or with the first block of the round after it, as in the authors' program"},
+		.help = "when the common coin reveals the leader of a wave (a group of three rounds). With `quorum`, a "
+				"validator learns the leader once it has a quorum of blocks of the wave's third round, as in the "
+				"paper. With `next-round`, it learns the leader with the first block of the following round, as in "
+				"the authors' implementation"},
 	{PARAM(CHOICE, "leader", struct tusk_settings, leader), .choices = "coin|random", .fallback = "coin",
-		.own_default = "without timeouts, the network must not know a leader in advance",
-		.help =
-			"coin: each wave draws its leader; random: leaders take turns, whatever their power, in an order that is "
-			"drawn once for each replication; the authors' program also takes turns"},
+		.own_default = "Tusk has no timeouts, so an adversary that controls the network must not know the leaders in "
+					   "advance",
+		.help = "how leaders are chosen. With `coin`, the common coin draws the leader of each wave. With `random`, "
+				"leaders take turns regardless of stake, in a random order that is drawn once per replication. "
+				"Leaders also take turns in the authors' implementation"},
 	PARAM_END,
 };
 

@@ -9,7 +9,8 @@
 
 static const struct param params[] = {
 	{PARAM(PATH, "file", struct scripted_settings, file),
-		.help = "the script, which adds parameters of its own; without it: quorum.lua, a replicated log as in Paxos"},
+		.help = "Lua script that implements the protocol, and that may declare further parameters. If unset, synod "
+				"uses quorum.lua, a Paxos-like replicated log"},
 	PARAM_END,
 };
 
@@ -422,7 +423,7 @@ static const struct protocol_words words = {.tell = scripted_tell};
 												   .self = offsetof(struct scripted_settings, self)
 
 const struct protocol protocol_lua = {
-	.plugin = {SCRIPTED_PLUGIN("lua", params), .summary = "a protocol of your own, written in Lua"},
+	.plugin = {SCRIPTED_PLUGIN("lua", params), .summary = "your own protocol, written in Lua"},
 	.faulty_rule = "n > 2f",
 	SCRIPTED_MEMBERS,
 };
@@ -439,11 +440,14 @@ const struct protocol protocol_lua = {
 const struct protocol protocol_simplex = SHIPPED("simplex", "n > 3f",
 	"Simplex (Chan, Pass, TCC 2023): a new leader for each block, final after two rounds of votes");
 const struct protocol protocol_minimmit = SHIPPED("minimmit", "n > 5f",
-	"Minimmit (Chou, Lewis-Pye, O'Grady, 2025): final after one round of votes, and 2f + 1 votes end a view");
+	"Minimmit (Chou, Lewis-Pye, O'Grady, 2025): a block is final after one round of n - f votes, and "
+	"validators move to the next view after only 2f + 1 votes");
 const struct protocol protocol_kudzu = SHIPPED("kudzu", "n > 3f",
-	"Kudzu (Shoup, Sliwinski, Vonlanthen, DISC 2025): votes carry a block's fragments, and n - p of them finalize it");
+	"Kudzu (Shoup, Sliwinski, Vonlanthen, DISC 2025): blocks are erasure-coded, and each vote carries "
+	"one fragment. A block is final after one round of votes if at most `p` validators are silent");
 const struct protocol protocol_votor = SHIPPED("votor", "n > 5f, n >= 5c without liars",
-	"Alpenglow's Votor (Kniep, Sliwinski, Wattenhofer, 2025): final after one round with 80 % of the stake, or two with 60 %");
+	"Alpenglow's Votor (Kniep, Sliwinski, Wattenhofer, 2025): a block is final after one round of votes "
+	"from 80 % of the stake, or after two rounds from 60 %");
 const struct protocol protocol_sailfish = SHIPPED("sailfish", "n > 3f",
 	"Sailfish (Shrestha et al., S&P 2025): a DAG of certified blocks with a leader in every round");
 const struct protocol protocol_mahi_mahi = SHIPPED("mahi-mahi", "n > 3f",

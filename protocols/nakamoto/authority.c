@@ -15,11 +15,11 @@
 static const struct param params[] = {
 	PLANTED_PARAM(struct nakamoto_settings){PARAM(DURATION, "interval", struct nakamoto_settings, interval_ns),
 		RANGE(SIM_TIMER_MIN, 1e15), .fallback = "5 s", .unit = "s", .below = "liveness_bound",
-		.help = "time between blocks; validators take the slots in turn"},
+		.help = "time between blocks; validators take turns to produce them"},
 	{PARAM(INT, "confirmations", struct nakamoto_settings, confirmations), .flags = PARAM_AUTO, RANGE(1, 1e6),
 		.fallback = "auto", .unit = "validators",
-		.help = "number of different validators that must have produced the block or built on it before it is "
-				"executed and clients get their answers; auto: more than half"},
+		.help = "number of distinct validators that must have produced a block or built on it before the block is "
+				"executed and its clients are answered. `auto` means more than half of the validators"},
 	NAKAMOTO_PARAM_BATCH,
 	NAKAMOTO_PARAM_BLOCK_SIZE,
 	PARAM_END,

@@ -20,15 +20,17 @@ static const struct param params[] = {
 	PLANTED_PARAM(struct nakamoto_settings){PARAM(DURATION, "interval", struct nakamoto_settings, interval_ns),
 		RANGE(SIM_TIMER_MIN, 1e15), .fallback = "600 s", .unit = "s", .below = "liveness_bound",
 		.own_default = "Bitcoin adjusts its difficulty to one block in ten minutes",
-		.help = "mean time between blocks, over all validators together"},
-	POWER_PARAM(
-		struct nakamoto_settings, power, "mining power of each validator, in any unit; 0: does not mine; unset: equal"),
+		.help = "mean time between two blocks in the whole network"},
+	POWER_PARAM(struct nakamoto_settings, power,
+		"mining power of each validator, in any unit. A validator with power 0 does not mine. If unset, all "
+		"validators have equal power"),
 	{PARAM(CHOICE, "rule", struct nakamoto_settings, rule), .choices = "longest|ghost", .fallback = "longest",
-		.help = "fork choice: the longest chain, or at each fork the subtree with the most blocks (GHOST); the "
-				"first seen wins ties"},
+		.help = "fork-choice rule: follow the longest chain, or follow the subtree with the most blocks at each fork "
+				"(GHOST). In a tie, the branch that was seen first wins"},
 	{PARAM(INT, "confirmations", struct nakamoto_settings, confirmations), RANGE(1, 1e6), .fallback = "6",
 		.unit = "blocks", .own_default = "blocks never become final, and Bitcoin's clients usually wait for six",
-		.help = "number of blocks, including its own, after which a block is executed and clients get their answers"},
+		.help = "confirmation depth at which a block is executed and its clients are answered. The block itself is "
+				"the first confirmation"},
 	NAKAMOTO_PARAM_BATCH,
 	NAKAMOTO_PARAM_BLOCK_SIZE,
 	PARAM_END,
@@ -393,7 +395,8 @@ static struct protocol_theory theory(const void *settings, uint32_t n_validators
 
 const struct protocol protocol_nakamoto = {
 	.plugin = {PLUGIN("nakamoto", params, struct nakamoto_settings),
-		.summary = "proof of work: the longest chain wins (Nakamoto 2008), or the heaviest (GHOST, FC 2015)",
+		.summary = "proof of work, in which the longest chain wins (Nakamoto 2008), or optionally the heaviest "
+				   "subtree (GHOST, FC 2015)",
 		.finish = finish, .facts = "adds retransmission"},
 	NAKAMOTO_PROTOCOL,
 	.words = &nakamoto_words,

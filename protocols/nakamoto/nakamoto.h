@@ -244,7 +244,9 @@ extern const struct protocol_words nakamoto_words;
 #define NAKAMOTO_PARAM_BLOCK_SIZE \
 	{ \
 		PARAM(BYTES, "block_size", struct nakamoto_settings, block_bytes), RANGE(0, 1e9), \
-			.fallback = "0 B", .help = "minimum size of a block, as if transactions that are not simulated filled it" \
+			.fallback = "0 B", \
+			.help = "minimum size of a block. Smaller blocks are padded to this size, to stand for " \
+					"transactions that are not simulated" \
 	}
 
 #define NAKAMOTO_KPI_STALE_RATE \

@@ -6,13 +6,13 @@
 static const struct param params[] = {
 	ROUNDS_PARAMS{PARAM(DURATION, "round_timeout", struct qbft_settings, round_timeout_ns), .flags = PARAM_AUTO,
 		.no_limit = {"off|unlimited", SIM_NEVER}, .min = SIM_TIMER_MIN, BASE_TIMEOUT, .below = "liveness_bound",
-		.help = "time after which a validator leaves the first round of an instance and asks for the next"},
+		.help = "timeout of the first round of an instance, after which a validator requests a round change"},
 	{PARAM(DURATION, "block_period", struct qbft_settings, block_period_ns), .fallback = "0 s", .unit = "s",
 		.help = "shortest time between the starts of two blocks (Besu's blockperiodseconds)"},
 	{PARAM(DURATION, "empty_period", struct qbft_settings, empty_period_ns), .no_limit = {"off", SIM_NEVER},
 		.min = SIM_TIMER_MIN, .fallback = "off", .unit = "s",
-		.help = "time from the start of a block until an empty block follows if no request waits (Besu's "
-				"emptyblockperiodseconds); off: there are no empty blocks"},
+		.help = "time after the start of a block at which an empty block is produced if no request is waiting "
+				"(Besu's emptyblockperiodseconds). With `off`, there are no empty blocks"},
 	TIMEOUT_GROWTH_PARAM(struct qbft_settings),
 	PARAM_END,
 };

@@ -14,17 +14,20 @@
 		.auto_min_ns = {least_ns}, .unit = "s", .below = "liveness_bound", .help = until}, \
 		{PARAM(DURATION, "timeout_" phase "_delta", struct tendermint_settings, member[1]), .flags = PARAM_AUTO, \
 			.fallback = "auto", .auto_delays = {5}, .auto_min_ns = {250 * SIM_MS}, .unit = "s", \
-			.when = "timeout_" phase " != off", .help = "increase of timeout_" phase " with each further round"},
+			.when = "timeout_" phase " != off", \
+			.help = "amount by which timeout_" phase " grows with each further round"},
 
 static const struct param params[] = {
-	ROUNDS_PARAMS TIMEOUT("propose", propose_ns, 10, 500 * SIM_MS,
-		"time that a validator waits for the proposal before it prevotes nil") TIMEOUT("prevote", prevote_ns, 5,
-		250 * SIM_MS, "time that a validator with 2f+1 prevotes for different values waits before it precommits nil")
-		TIMEOUT("precommit", precommit_ns, 5, 250 * SIM_MS,
-			"time that a validator with 2f+1 precommits for different values waits before the next round"){
-			PARAM(DURATION, "commit_delay", struct tendermint_settings, commit_delay_ns), .fallback = "0 s",
-			.each = offsetof(struct tendermint_settings, commit_delays), .unit = "s",
-			.help = "time that a validator waits after a decision before the next height (CometBFT's timeout_commit)"},
+	ROUNDS_PARAMS TIMEOUT(
+		"propose", propose_ns, 10, 500 * SIM_MS, "time that a validator waits for the proposal before it prevotes nil")
+		TIMEOUT("prevote", prevote_ns, 5, 250 * SIM_MS,
+			"time that a validator waits, after receiving 2f+1 prevotes that do not agree, before it precommits "
+			"nil") TIMEOUT("precommit", precommit_ns, 5, 250 * SIM_MS,
+			"time that a validator waits, after receiving 2f+1 precommits that do not agree, before it starts "
+			"the next round"){PARAM(DURATION, "commit_delay", struct tendermint_settings, commit_delay_ns),
+			.fallback = "0 s", .each = offsetof(struct tendermint_settings, commit_delays), .unit = "s",
+			.help = "time that a validator waits after a decision before it starts the next height (CometBFT's "
+					"timeout_commit)"},
 	PARAM_END,
 };
 
