@@ -26,22 +26,23 @@ static const struct registry single_registry = {
 
 static const struct param tiers_params[] = {
 	{PARAM(PLUGIN, "first", struct mix, first), .registry = &single_registry, .flags = PARAM_REQUIRED,
-		.help = "machine of the first `count` validators"},
+		.help = "type of machine for the first `count` validators"},
 	{PARAM(INT, "count", struct mix, count), RANGE(0, SIM_NODES_MAX), .flags = PARAM_AUTO, .fallback = "auto",
-		.help = "size of the first tier; auto: `voters`"},
+		.help = "number of validators that run on the `first` type of machine. `auto` is the number of `voters`"},
 	{PARAM(PLUGIN, "others", struct mix, others), .registry = &single_registry, .flags = PARAM_REQUIRED,
-		.help = "machine of the other validators"},
+		.help = "type of machine for the remaining validators"},
 	PARAM_END,
 };
 static const struct param listed_params[] = {
 	{PARAM(PLUGINS, "each", struct mix, each), .registry = &single_registry, .flags = PARAM_REQUIRED,
-		.help = "one machine for each validator"},
+		.help = "list with the type of machine of each validator"},
 	PARAM_END,
 };
-static const struct plugin tiers = {
-	PLUGIN("tiers", tiers_params, struct mix), .summary = "two machines, as in {first: server, others: board}"};
-static const struct plugin listed = {
-	PLUGIN("listed", listed_params, struct mix), .summary = "a list, as in [server, server, board]"};
+static const struct plugin tiers = {PLUGIN("tiers", tiers_params, struct mix),
+	.summary = "two types of machine, one for the first validators and one for the rest, such as {first: "
+			   "server, others: board}"};
+static const struct plugin listed = {PLUGIN("listed", listed_params, struct mix),
+	.summary = "a separate type of machine for each validator, such as [server, server, board]"};
 
 const struct registry machine_registry = {
 	.sort = "machine",

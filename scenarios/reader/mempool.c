@@ -15,38 +15,44 @@
 
 static const struct param batches_params[] = {
 	{SETTING(BYTES, "size", size_bytes), RANGE(1, 1e9), .fallback = "500 kB", .unit = "bytes",
-		.help = "a worker closes its batch when the requests in it have this size"},
+		.help = "size at which a batch is full. A mempool worker sends its batch as soon as the requests in it reach "
+				"this total size"},
 	{SETTING(DURATION, "delay", delay_ns), .max = 1e15, .fallback = "200 ms", .unit = "s",
-		.help = "a worker closes a smaller batch this long after the first request in it"},
+		.help = "maximum time that a mempool worker waits to fill a batch, counted from the batch's first request. "
+				"It then sends the batch even if it is not full"},
 	{SETTING(INT, "workers", n_workers), RANGE(1, 256), .fallback = "1",
-		.help = "workers of each validator; each is a machine with the validator's costs and bandwidth"},
+		.help = "number of mempool workers per validator. Each worker is a separate machine, with the same CPU costs "
+				"and bandwidth as its validator"},
 	{SETTING(DURATION, "retry", retry_ns), .flags = PARAM_AUTO, RANGE(SIM_TIMER_MIN, RETRY_MAX_NS), .auto_delays = {10},
 		.auto_min_ns = {SIM_SECOND / 2}, .fallback = "auto", .unit = "s",
-		.help = "time after which a validator repeats a batch, a digest or a fetch that has had no effect; it doubles "
-				"up to three times; auto: longer by the time to exchange full batches with all"},
+		.help = "time after which a validator resends a batch, a batch's hash or a fetch request that has had no "
+				"effect. The time doubles with each of the first three retries. `auto` includes the time needed to "
+				"exchange full batches with all validators"},
 	{SETTING(DURATION, "headers", headers_ns), .flags = PARAM_OFF, RANGE(1e6, 1e15), .fallback = "off", .unit = "s",
-		.help =
-			"digests first pass through Narwhal's rounds of certified headers, as in Narwhal-HotStuff; the value is "
-			"the shortest time between two headers of a validator"},
+		.help = "minimum time between two Narwhal headers of a validator. If it is set, the hashes of batches pass "
+				"through Narwhal's rounds of certified headers before they reach the consensus protocol, as in "
+				"Narwhal-HotStuff"},
 	{SETTING(CHOICE, "propose", propose), .choices = "certified|received|at-once", .fallback = "certified",
-		.help = "when a leader may propose a batch; certified: once a quorum has acknowledged it, and validators vote "
-				"without it; received: once the leader has stored it, and validators handle a proposal only when they "
-				"have stored its batches, where a validator stores its own batch after the quorum; at-once: the same, "
-				"but it stores its own batch when it closes it"},
+		.help = "when a leader may propose a batch. With `certified`, it waits until a quorum has acknowledged the "
+				"batch, so validators can vote without having the batch. With `received`, it may propose another "
+				"validator's batch as soon as it has stored it, and its own batch once a quorum has acknowledged it. "
+				"Validators must then store the batches of a proposal before they handle it. `at-once` is like "
+				"`received`, except that a leader may propose its own batch as soon as it has sent it"},
 	{SETTING(BOOL, "nagle", nagle), .fallback = "off",
-		.help =
-			"on: batches have connections of their own, and so have fetched ones; on these, Nagle's algorithm holds back the end of a batch "
-			"until the previous one is acknowledged; needs `network.transport`"},
+		.help = "whether batches are sent with Nagle's algorithm, which holds back the end of a batch until the "
+				"previous batch is acknowledged. New batches and fetched batches then each use separate connections. "
+				"Needs `network.transport`"},
 	{SETTING(INT, "queue", queue), .no_limit = {"unlimited", INT64_MAX}, RANGE(1, 1e9), .fallback = "unlimited",
 		.unit = "batches",
-		.help = "a worker pushes back while so many of its batches await their quorum: further requests wait, and this "
-				"time counts in their latency"},
+		.help = "maximum number of a worker's batches that may be waiting for a quorum of acknowledgements. At this "
+				"limit, the worker applies backpressure: further requests wait, and the wait is included in their "
+				"latency"},
 	PARAM_END,
 };
 
 static const struct plugin batches = {PLUGIN("batches", batches_params, struct mempool_settings),
-	.summary =
-		"workers send batches of requests to all validators, and the protocol orders their digests, as in Narwhal"};
+	.summary = "Narwhal-style mempool: each validator's workers broadcast batches of requests, and the "
+			   "consensus protocol orders only the hashes of these batches"};
 
 const struct registry mempool_registry = {
 	.sort = "mempool",
