@@ -45,24 +45,26 @@ static void centered_clipping_aggregate(
 }
 
 static const struct param clipping_params[] = {
-	AGGREGATOR_PARAMS(
-		"before = nnm|arc", "number of attackers, less than half of the predictions; used only with nnm and arc"),
+	AGGREGATOR_PARAMS("before = nnm|arc",
+		"assumed number of attackers, which must be less than half of the predictions. It is used only if "
+		"`before` includes nnm or arc"),
 	{PARAM(REAL, "tau", struct clipping_settings, tau), .flags = PARAM_IN_LEGEND | PARAM_EXCLUDE_MIN, .max = 1e300,
 		.fallback = "1", .facts = "clips to a radius",
-		.help = "largest distance at which a prediction has its full effect, in the predictions' unit; predictions "
-				"farther away count as if they were at this distance"},
+		.help = "clipping radius, in the predictions' unit. A prediction that is farther from the current estimate "
+				"is treated as if it were at this distance"},
 	{PARAM(INT, "iterations", struct clipping_settings, iterations), RANGE(1, 1000000), .fallback = "3",
 		.help = "number of iterations"},
 	{PARAM(CHOICE, "start", struct clipping_settings, start), .choices = "median|previous", .fallback = "median",
-		.help = "starting point. median: the median of each coordinate; previous: the validator's own value "
-				"under `exchange`, otherwise the previous round's result in `fltrain`, and 0 elsewhere"},
+		.help = "initial estimate. median: the coordinate-wise median; previous: the previous round's aggregate in "
+				"`fltrain`, the validator's own value with the protocol `exchange`, and 0 in all other cases"},
 	PARAM_END,
 };
 
 const struct aggregator aggregator_centered_clipping = {
 	.plugin = {PLUGIN("centered-clipping", clipping_params, struct clipping_settings),
-		.summary = "moves in steps from a starting point towards the predictions, which count as at most `tau` away "
-				   "(Karimireddy and others 2021)",
+		.summary =
+			"repeatedly moves an estimate by the mean of its differences to the predictions, after clipping each "
+			"difference to the radius `tau` (Karimireddy and others 2021)",
 		.facts = "remembers items if start = previous, has a radius", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,

@@ -35,20 +35,21 @@ static void aggregate_rows(
 }
 
 static const struct param params[] = {
-	AGGREGATOR_PARAMS(
-		"before = nnm|arc", "number of attackers, less than half of the predictions; used only with nnm and arc"),
+	AGGREGATOR_PARAMS("before = nnm|arc",
+		"assumed number of attackers, which must be less than half of the predictions. It is used only if "
+		"`before` includes nnm or arc"),
 	{PARAM(REAL, "tau", struct clipped_gossip, tau), .flags = PARAM_IN_LEGEND | PARAM_EXCLUDE_MIN, .max = 1e300,
 		.fallback = "1", .facts = "clips to a radius",
-		.help = "largest Euclidean distance at which a peer's value has its full effect, in the predictions' unit; "
-				"without an own value, as in `synod eval`, distances count from the median"},
+		.help = "clipping radius, in the predictions' unit: a peer's value that is farther from the validator's own "
+				"is treated as if it were at this Euclidean distance. If there is no own value, as in `synod eval`, "
+				"distances are measured from the median"},
 	PARAM_END,
 };
 
 const struct aggregator aggregator_clipped_gossip = {
 	.plugin = {PLUGIN("clipped-gossip", params, struct clipped_gossip),
-		.summary =
-			"adds to the own value the weighted differences to the peers' values, each shortened to `tau` (He and "
-			"others 2022)",
+		.summary = "moves a validator's own value by the weighted mean of its differences to the peers' values, after "
+				   "clipping each difference to the radius `tau` (He and others 2022)",
 		.facts = "needs an exchange", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,

@@ -239,17 +239,18 @@ static void aggregate_rows(
 }
 
 static const struct param params[] = {
-	AGGREGATOR_PARAMS(
-		"before = nnm|arc", "number of attackers, less than half of the predictions; used only with nnm and arc"),
+	AGGREGATOR_PARAMS("before = nnm|arc",
+		"assumed number of attackers, which must be less than half of the predictions. It is used only if "
+		"`before` includes nnm or arc"),
 	{PARAM(INT, "passes", struct dawid_skene_settings, passes), RANGE(0, 10000), .fallback = "100",
-		.help = "the most times that matrices and probabilities are computed; 0: the majority"},
+		.help = "maximum number of EM iterations; 0 gives the plain majority vote"},
 	PARAM_END,
 };
 
 const struct aggregator aggregator_dawid_skene = {
 	.plugin = {PLUGIN("dawid-skene", params, struct dawid_skene_settings),
-		.summary = "the most likely class of each row of a vector, by a confusion matrix for each validator (Dawid and "
-				   "Skene 1979); use `workload.vector: all`",
+		.summary = "estimates a confusion matrix for each validator, and from these the most likely class of each "
+				   "component of a vector of labels (Dawid and Skene 1979). Use it with `workload.vector: all`",
 		.facts =
 			"needs a table, needs vectors, needs point predictions, takes classes, takes gaps in vectors, depends on the order of reports",
 		.finish = aggregator_finish_by_sender},

@@ -80,16 +80,16 @@ static bool trust_finish(void *settings, const struct shape *shape, const char *
 static const struct param trust_params[] = {
 	{PARAM(INT, "trusted", struct trust_settings, trusted), .unit = "validator", .flags = PARAM_NONE,
 		.max = SIM_NODES_MAX, .fallback = "none",
-		.help =
-			"for `synod eval`: index of the trusted row, from 0, which the mean does not include; none: the gradient of "
-			"`workload.trusted_rows`"},
+		.help = "index of the input row that holds the trusted gradient in `synod eval`, starting at 0. This row is "
+				"not included in the mean. none: the trusted gradient is computed on the clean data of "
+				"`workload.trusted_rows`"},
 	PARAM_END,
 };
 
 const struct aggregator aggregator_fltrust = {
 	.plugin = {PLUGIN("fltrust", trust_params, struct trust_settings),
-		.summary = "mean of the rows, scaled to the length of a trusted row and weighted by how well they agree with "
-				   "its direction",
+		.summary = "FLTrust: rescales each gradient to the norm of a trusted gradient, and averages them with weights "
+				   "given by their cosine similarity to it",
 		.facts = "needs trusted data if trusted = none, needs shared reports if trusted = none, "
 				 "needs a file of rows if trusted != none",
 		.finish = trust_finish},

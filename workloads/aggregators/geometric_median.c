@@ -358,21 +358,23 @@ static void geometric_median_aggregate(
 }
 
 static const struct param params[] = {
-	AGGREGATOR_PARAMS(
-		"before = nnm|arc", "number of attackers, less than half of the predictions; used only with nnm and arc"),
+	AGGREGATOR_PARAMS("before = nnm|arc",
+		"assumed number of attackers, which must be less than half of the predictions. It is used only if "
+		"`before` includes nnm or arc"),
 	{PARAM(INT, "iterations", struct geometric_settings, iterations), .flags = PARAM_NONE, RANGE(1, 1000000),
 		.fallback = "none",
-		.help = "number of smoothed Weiszfeld steps from 0 (RFA, Pillutla and others 2019); none: the exact median"},
+		.help = "number of smoothed Weiszfeld iterations that approximate the median, starting from the origin (RFA, "
+				"Pillutla and others 2019); none: the exact geometric median is computed"},
 	{PARAM(REAL, "smoothing", struct geometric_settings, smoothing), .flags = PARAM_EXCLUDE_MIN, .max = 1e300,
 		.fallback = "1e-6", .when = "iterations > 0",
-		.help = "smallest distance by which a step divides, in the predictions' unit"},
+		.help = "lower bound for the distances by which a Weiszfeld iteration divides, in the predictions' unit"},
 	PARAM_END,
 };
 
 const struct aggregator aggregator_geometric_median = {
 	.plugin = {PLUGIN("geometric-median", params, struct geometric_settings),
-		.summary =
-			"point with the smallest total distance to the predictions; for numbers, the median (Vardi, Zhang 2000)",
+		.summary = "the point with the smallest total distance to all predictions; for scalars, this is the median "
+				   "(Vardi, Zhang 2000)",
 		.finish = aggregator_finish,
 		.facts = "has breakdown point 1/2, is the median of single numbers if before = none and iterations = none"},
 	.uses_faulty = true,

@@ -47,18 +47,20 @@ static void inverse_variance_rows(
 }
 
 static const struct param params[] = {
-	AGGREGATOR_PARAMS(
-		"before = nnm|arc", "number of attackers, less than half of the predictions; used only with nnm and arc"),
+	AGGREGATOR_PARAMS("before = nnm|arc",
+		"assumed number of attackers, which must be less than half of the predictions. It is used only if "
+		"`before` includes nnm or arc"),
 	{PARAM(REAL, "cap", struct inverse_variance_settings, cap), RANGE(1, 1e300), .fallback = "4",
-		.help = "largest weight, as a multiple of the median weight; limits the influence of false claims"},
+		.help = "upper limit of a weight, as a multiple of the median weight. It limits the influence of attackers "
+				"that claim to be very precise"},
 	PARAM_END,
 };
 
 const struct aggregator aggregator_inverse_variance = {
 	.plugin = {PLUGIN("inverse-variance", params, struct inverse_variance_settings),
 		.summary =
-			"mean with weights 1/sd^2, up to a limit, where sd is the standard deviation that a validator claims for "
-			"its prediction (Cochran 1937); the plain mean without such claims",
+			"mean with weights 1/sd^2, where sd is the standard deviation that a validator claims for its "
+			"prediction (Cochran 1937). The weights are capped. If validators claim no sd, this is the plain mean",
 		.when = "a part offers confidence",
 		.facts =
 			"weighs by confidence, has breakdown point 0, reads confidence, treats each number alone if before = none",

@@ -89,13 +89,14 @@ static void krum_aggregate(
 }
 
 static const struct param krum_params[] = {
-	AGGREGATOR_PARAMS(NULL, "number f of attackers among the n predictions; needs n >= 2f + 3"),
+	AGGREGATOR_PARAMS(NULL, "assumed number f of attackers among the n predictions, where n must be at least 2f + 3"),
 	PARAM_END,
 };
 
 const struct aggregator aggregator_krum = {
 	.plugin = {PLUGIN("krum", krum_params, struct aggregator_common),
-		.summary = "the prediction closest to its n - f - 2 nearest others (f: `faulty`; Blanchard and others 2017)",
+		.summary = "selects the prediction that is closest to its n - f - 2 nearest neighbours, where f is `faulty` "
+				   "(Blanchard and others 2017)",
 		.facts = "has breakdown point faulty, depends on the order of reports", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = krum_n_min,
@@ -247,15 +248,18 @@ static bool multi_krum_finish(void *settings, const struct shape *shape, const c
 }
 
 static const struct param multi_krum_params[] = {
-	AGGREGATOR_PARAMS(NULL, "number f of attackers among the n predictions; needs n >= 2f + 3; 0: the mean"),
+	AGGREGATOR_PARAMS(NULL,
+		"assumed number f of attackers among the n predictions, where n must be at least 2f + 3; 0 gives the "
+		"plain mean"),
 	{PARAM(INT, "m", struct multi_krum_settings, m), .flags = PARAM_AUTO, RANGE(1, SIM_NODES_MAX), .fallback = "auto",
-		.help = "number of predictions to average; auto: n - f"},
+		.help = "number of predictions to average; auto: n - f, for n predictions and f = `faulty`"},
 	PARAM_END,
 };
 
 const struct aggregator aggregator_multi_krum = {
 	.plugin = {PLUGIN("multi-krum", multi_krum_params, struct multi_krum_settings),
-		.summary = "mean of the `m` predictions with the best Krum scores (Blanchard and others 2017)",
+		.summary = "mean of the `m` predictions with the best Krum scores, which are those closest to their nearest "
+				   "neighbours (Blanchard and others 2017)",
 		.facts =
 			"has breakdown point faulty, depends on the order of reports, removes nothing if faulty = 0 and m = auto",
 		.finish = multi_krum_finish},
@@ -369,14 +373,16 @@ static void bulyan_aggregate(
 }
 
 static const struct param bulyan_params[] = {
-	AGGREGATOR_PARAMS(NULL, "number f of attackers among the n predictions; needs n >= 4f + 3; 0: the mean"),
+	AGGREGATOR_PARAMS(NULL,
+		"assumed number f of attackers among the n predictions, where n must be at least 4f + 3; 0 gives the "
+		"plain mean"),
 	PARAM_END,
 };
 
 const struct aggregator aggregator_bulyan = {
 	.plugin = {PLUGIN("bulyan", bulyan_params, struct aggregator_common),
-		.summary = "Krum selects n - 2f predictions; the result is the mean of the n - 4f nearest to their median (f: "
-				   "`faulty`; El Mhamdi and others 2018)",
+		.summary = "selects n - 2f predictions with Krum, and then averages the n - 4f of them that are nearest to "
+				   "their median, where f is `faulty` (El Mhamdi and others 2018)",
 		.facts = "has breakdown point faulty, depends on the order of reports, removes nothing if faulty = 0",
 		.finish = aggregator_finish},
 	.uses_faulty = true,

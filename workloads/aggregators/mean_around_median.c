@@ -64,13 +64,13 @@ static void aggregate_rows(
 }
 
 static const struct param params[] = {
-	AGGREGATOR_PARAMS(NULL, "number f of predictions to leave out, those farthest from the median; 0: the mean"),
+	AGGREGATOR_PARAMS(NULL, "number f of predictions farthest from the median to leave out; 0 gives the plain mean"),
 	PARAM_END,
 };
 
 const struct aggregator aggregator_mean_around_median = {
 	.plugin = {PLUGIN("mean-around-median", params, struct aggregator_common),
-		.summary = "mean of the n - f predictions nearest to the median (Xie and others 2018)",
+		.summary = "mean of the n - f predictions nearest to the median, where f is `faulty` (Xie and others 2018)",
 		.facts =
 			"has breakdown point faulty, treats each number alone if before = none, removes nothing if faulty = 0, depends on the order of reports",
 		.finish = aggregator_finish},

@@ -139,13 +139,14 @@ static void aggregate_rows(
 }
 
 static const struct param params[] = {
-	AGGREGATOR_PARAMS(NULL, "number f of predictions to leave out; 0: the mean"),
+	AGGREGATOR_PARAMS(NULL, "number f of predictions to leave out; 0 gives the plain mean"),
 	PARAM_END,
 };
 
 const struct aggregator aggregator_mda = {
 	.plugin = {PLUGIN("mda", params, struct aggregator_common),
-		.summary = "mean of the n - f predictions that lie closest together (El Mhamdi and others 2020)",
+		.summary = "minimum-diameter averaging: the mean of the n - f predictions that lie closest together (El Mhamdi "
+				   "and others 2020)",
 		.facts = "has breakdown point faulty, removes nothing if faulty = 0, depends on the order of reports",
 		.finish = aggregator_finish},
 	.uses_faulty = true,

@@ -58,18 +58,21 @@ static void aggregate_rows(
 }
 
 static const struct param params[] = {
-	AGGREGATOR_PARAMS(NULL, "number f of predictions to leave out, those farthest from the trusted one; 0: the mean"),
+	AGGREGATOR_PARAMS(NULL,
+		"number f of predictions to leave out, starting with the farthest from the trusted one; 0 gives the "
+		"plain mean"),
 	{PARAM(INT, "trusted", struct monna_settings, trusted), .flags = PARAM_IN_LEGEND, .unit = "validator",
 		.max = SIM_NODES_MAX, .fallback = "0", .facts = "trusts a validator",
 		.when = "the protocol offers shared reports",
-		.help = "number of the trusted validator; in `synod eval`, the row, from 0. If its prediction is missing, the "
-				"median takes its place"},
+		.help = "index of the trusted validator or, in `synod eval`, of the trusted row, starting at 0. If its "
+				"prediction is missing, the median is used instead"},
 	PARAM_END,
 };
 
 const struct aggregator aggregator_monna = {
 	.plugin = {PLUGIN("monna", params, struct monna_settings),
-		.summary = "mean of the n - f predictions nearest to a trusted one (Farhadkhani and others 2023)",
+		.summary = "mean of the n - f predictions nearest to that of a trusted validator, where f is `faulty` "
+				   "(Farhadkhani and others 2023)",
 		.facts = "has breakdown point faulty, depends on the order of reports, removes nothing if faulty = 0",
 		.finish = aggregator_finish},
 	.uses_faulty = true,

@@ -33,7 +33,7 @@ static void midpoint_rows(
 	average_every(rows, n_faulty, rows->n - 2 * n_faulty - 1, out, scratch);
 }
 
-#define FAULTY_HELP "number f of predictions cut from each end"
+#define FAULTY_HELP "number f of predictions removed from each end"
 #define FACTS \
 	"serves approximate agreement, " \
 \
@@ -41,16 +41,17 @@ static void midpoint_rows(
 	"treats each number alone if before = none, stays within the honest range if before = none"
 
 static const struct param select_params[] = {
-	AGGREGATOR_PARAMS(NULL, FAULTY_HELP "; 0: the mean"),
+	AGGREGATOR_PARAMS(NULL, FAULTY_HELP "; 0 gives the plain mean"),
 	{PARAM(INT, "stride", struct select_settings, stride), RANGE(1, 2), .fallback = "1",
-		.help = "1: every f-th prediction, as in the synchronous rule; 2: every 2f-th, as in the asynchronous one"},
+		.help = "which of the remaining predictions are averaged. 1: every f-th, as in the synchronous algorithm; 2: "
+				"every 2f-th, as in the asynchronous one"},
 	PARAM_END,
 };
 
 const struct aggregator aggregator_select = {
 	.plugin = {PLUGIN("select", select_params, struct select_settings),
-		.summary = "mean of every f-th prediction in ascending order, without the f smallest and the f largest (Dolev "
-				   "and others 1986)",
+		.summary = "sorts the predictions, removes the f smallest and the f largest, and averages every f-th of the "
+				   "rest, as in approximate agreement (Dolev and others 1986)",
 		.facts = FACTS ", removes nothing if faulty = 0", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_majority,
@@ -62,7 +63,8 @@ static const struct param midpoint_params[] = {AGGREGATOR_PARAMS(NULL, FAULTY_HE
 
 const struct aggregator aggregator_midpoint = {
 	.plugin = {PLUGIN("midpoint", midpoint_params, struct aggregator_common),
-		.summary = "middle between the smallest and the largest prediction that remain without f at each end",
+		.summary =
+			"removes the f smallest and the f largest predictions, and returns the midpoint of the remaining range",
 		.facts = FACTS ", is monotone if before = none", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_majority,

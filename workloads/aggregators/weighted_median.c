@@ -62,16 +62,17 @@ bool aggregator_finish_by_sender(void *settings, const struct shape *shape, cons
 }
 
 static const struct param params[] = {
-	AGGREGATOR_PARAMS(
-		"before = nnm|arc", "number of attackers, less than half of the predictions; used only with nnm and arc"),
+	AGGREGATOR_PARAMS("before = nnm|arc",
+		"assumed number of attackers, which must be less than half of the predictions. It is used only if "
+		"`before` includes nnm or arc"),
 	PARAM_END,
 };
 
 const struct aggregator aggregator_weighted_median = {
 	.plugin = {PLUGIN("weighted-median", params, struct aggregator_common),
 		.summary =
-			"median in which each prediction counts with its sender's stake times its score; the plain median if "
-			"all these weights are 0",
+			"median in which each prediction is weighted by its sender's stake times its score; the plain median "
+			"if all these weights are 0",
 		.facts =
 			"tolerates less than half of the stake if before = none, "
 			"treats each number alone if before = none, weighs by stake, stays within the honest range if before = none, "

@@ -241,15 +241,15 @@ static const struct kpi_table kpis[] = {
 static const struct param params[] = {
 	{PARAM(DURATION, "settle", struct broadcast_settings, settle_ns), .flags = PARAM_AUTO, .max = (double)SIM_NEVER,
 		.fallback = "auto", .auto_delays = {20}, .auto_min_ns = {SIM_SECOND},
-		.help = "mean time from the acknowledgement of the last number until each client reads the numbers that have "
-				"arrived at its validator"},
-	CLIENT_PARAMS(NULL, "has no effect: every number is sent to all"),
+		.help = "time that clients wait after the last broadcast is acknowledged, before they read which numbers "
+				"have reached their validators"},
+	CLIENT_PARAMS(NULL, "has no effect in this workload, because every number is sent to all validators"),
 	PARAM_END,
 };
 
 const struct app app_broadcast = {
 	.plugin = {PLUGIN("broadcast", params, struct broadcast_settings),
-		.summary = "clients broadcast numbers to all validators and read them at the end"},
+		.summary = "clients broadcast numbers, and check at the end which of these have reached the validators"},
 	.value_unit = "",
 	.commands = commands,
 	.has_clients = true,

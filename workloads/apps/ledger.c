@@ -231,18 +231,21 @@ static void report(struct outside *outside, void *state)
 
 static const struct param params[] = {
 	{PARAM(INT, "accounts", struct ledger, accounts), RANGE(1, 1e6), .fallback = "100",
-		.help = "number of accounts; clients use all of them"},
+		.help = "number of accounts, which all clients share"},
 	{PARAM(INT, "amount", struct ledger, amount), RANGE(1, 1e12), .fallback = "100",
-		.help = "maximum amount; amounts are whole numbers from 1, uniform"},
+		.help = "largest amount of a deposit or transfer. Amounts are whole numbers, drawn uniformly from 1 to this "
+				"value"},
 	{PARAM(REAL, "transfers", struct ledger, transfers), .max = 1, .fallback = "0.5",
-		.help = "share of transfers; the others are deposits"},
-	CLIENT_PARAMS(NULL, "share of the commands that use one common account"),
+		.help = "fraction of commands that are transfers; the others are deposits"},
+	CLIENT_PARAMS(NULL, "fraction of commands that involve one common (hot) account"),
 	PARAM_END,
 };
 
 const struct app app_ledger = {
 	.plugin = {PLUGIN("ledger", params, struct ledger),
-		.summary = "accounts with deposits and transfers, which conserve money", .facts = "takes further requests"},
+		.summary =
+			"clients deposit money into accounts and transfer it between them; transfers must conserve the total",
+		.facts = "takes further requests"},
 	.value_unit = "",
 	.commands = commands,
 	.rejects = rejects,

@@ -7,14 +7,15 @@
 #include <string.h>
 
 static const struct param params[] = {
-	CLIENT_PARAMS(
-		"protocol.fast_path = on", "share of the requests that use one shared object; each of the others uses its own"),
+	CLIENT_PARAMS("protocol.fast_path = on",
+		"fraction of requests that access one shared object, and so can conflict. Every other request "
+		"accesses an object of its own"),
 	{PARAM(INT, "bundle", struct workload_common, bundle), RANGE(1, 1e4), .fallback = "1", .unit = "requests",
-		.help = "one simulated request stands for so many, with their bytes, CPU costs and places in blocks; "
-				"rates, limits and KPIs count real requests; other workloads refuse the key, since their requests "
-				"differ. "
-				"`stop.items` is rounded up to whole bundles. A protocol that limits its blocks "
-				"needs a parameter `batch`, which synod divides by this number"},
+		.help = "number of real requests that each simulated request represents, to speed up simulations of high "
+				"loads. A bundle has the bytes, CPU costs and block space of all its requests. Rates, limits and "
+				"KPIs still count real requests, and `stop.items` is rounded up to whole bundles. A protocol that "
+				"limits its block size must do so with a parameter `batch`, which synod divides by this number. Only "
+				"the workload `requests` supports bundles"},
 	PARAM_END,
 };
 
@@ -81,7 +82,8 @@ static const struct app_words words = {.workload = "echo", .ask = ask, .understa
 static const struct command_kind commands[] = {{"request", 0}, {NULL, 0}};
 
 const struct app app_requests = {
-	.plugin = {PLUGIN("requests", params, struct workload_common), .summary = "opaque requests of a given size",
+	.plugin = {PLUGIN("requests", params, struct workload_common),
+		.summary = "clients send requests of a given size that have no content, to measure the protocol alone",
 		.facts = "has plain requests, takes further requests, offers support for changing members"},
 	.value_unit = "",
 	.commands = commands,

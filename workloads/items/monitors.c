@@ -177,11 +177,12 @@ static bool adwin_see(const void *settings, double deviation, double *state)
 #define SUMS_PARAMS(threshold_) \
 	LEARN_PARAM, \
 		{PARAM(REAL, "slack", struct sums, slack), .max = 1000, .fallback = "0.5", .unit = "sd", \
-			.help = "tolerated deviation of each value: half of the change to detect"}, \
+			.help = "deviation that is tolerated in each value without being accumulated, in standard deviations. " \
+					"Set it to half of the shift that you want to detect"}, \
 	{ \
-		PARAM(REAL, "threshold", struct sums, threshold), .flags = PARAM_EXCLUDE_MIN, .max = 1e6, \
-														  .fallback = threshold_, .unit = "sd", \
-														  .help = "accumulated deviation that raises an alarm" \
+		PARAM(REAL, "threshold", struct sums, threshold), \
+			.flags = PARAM_EXCLUDE_MIN, .max = 1e6, .fallback = threshold_, .unit = "sd", \
+			.help = "accumulated deviation at which an alarm is raised, in standard deviations" \
 	}
 
 static const struct param sums_params[] = {SUMS_PARAMS("12"), PARAM_END};
@@ -195,21 +196,26 @@ static const struct param adwin_params[] = {
 
 static const struct monitor page_hinkley = {
 	.plugin = {PLUGIN("page-hinkley", sums_params, struct sums),
-		.summary = "Page-Hinkley: accumulated deviations from the running mean", .facts = "assumes a steady level"},
+		.summary = "Page-Hinkley test: raises an alarm when the accumulated deviation from the running mean exceeds a "
+				   "threshold",
+		.facts = "assumes a steady level"},
 	.size = 6,
 	.see = page_hinkley_see,
 };
 
 static const struct monitor cusum = {
 	.plugin = {PLUGIN("cusum", sums_params, struct sums),
-		.summary = "CUSUM: accumulated deviations from the initial level", .facts = "assumes a steady level"},
+		.summary =
+			"CUSUM test: raises an alarm when the accumulated deviation from the initial level exceeds a threshold",
+		.facts = "assumes a steady level"},
 	.size = 2,
 	.see = cusum_see,
 };
 
 static const struct monitor adwin = {
 	.plugin = {PLUGIN("adwin", adwin_params, struct adwin),
-		.summary = "ADWIN: a window that is cut when the means of its two parts differ significantly"},
+		.summary = "ADWIN (adaptive windowing): raises an alarm when the means of the older and the newer part of a "
+				   "window differ significantly"},
 	.size = sizeof(struct window) / sizeof(double),
 	.see = adwin_see,
 };

@@ -8,12 +8,14 @@
 	{ \
 		PARAM(REAL, "training", type, member), \
 			.flags = PARAM_PERCENT | PARAM_EXCLUDE_MIN, .max = 1, .fallback = "50 %", .when = when_, \
-			.help = "share of the usable rows that models learn from: the first ones; the others are the items" \
+			.help = "fraction of the file's usable rows that is used to train the models. The first rows are used " \
+					"for training, and the remaining ones become the items" \
 	}
 #define SHUFFLE_PARAM(type, member, when_) \
 	{ \
-		PARAM(BOOL, "shuffle", type, member), .fallback = "off", .when = when_, .facts = "draws rows if shuffle = on", \
-											  .help = "on: each replication first puts the rows into a random order" \
+		PARAM(BOOL, "shuffle", type, member), \
+			.fallback = "off", .when = when_, .facts = "draws rows if shuffle = on", \
+			.help = "on: each replication shuffles the file's rows before it uses them" \
 	}
 
 /* That share of the rows, rounded down. 0.29 * 100 is below 29 in floating point. */

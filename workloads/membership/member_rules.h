@@ -6,13 +6,14 @@
 
 #define MEMBERSHIP_PARAMS \
 	{PARAM(NODES, "members", struct membership_common, members), .flags = PARAM_SEATS, \
-		.help = "the first members, in the order of their seats; default: all validators"}, \
+		.help = "the initial members, in the order of their seats. By default, all validators are members"}, \
 		{PARAM(INT, "every", struct membership_common, every), RANGE(1, 1e9), .fallback = "50", .unit = "items", \
-			.help = "number of closed items that a review judges"}, \
+			.help = \
+				"number of items between reviews. Each review judges the validators by their reports on these items"}, \
 	{ \
 		PARAM(INT, "minimum", struct membership_common, minimum), RANGE(1, SIM_NODES_MAX), \
 			.fallback = "4", .unit = "nodes", \
-			.help = "smallest number of members after a change; a shorter list changes nothing" \
+			.help = "minimum number of members. A change that would leave fewer members is not applied" \
 	}
 
 #define MEMBERSHIP_FACTS "needs support for changing members"

@@ -168,17 +168,19 @@ static const struct param params[] = {
 	PREDICTOR_COMMON_PARAMS(struct ensemble_settings),
 	{PARAM(PLUGINS, "of", struct ensemble_settings, of), .registry = &predictor_member_registry,
 		.fallback = "[linear, mlp, gp]",
-		.help = "the members: any predictors except oracle and ensemble; a kind may occur more than once"},
+		.help = "the predictors in the ensemble. Any kind except oracle and ensemble is allowed, and may occur more "
+				"than once"},
 	{PARAM(CHOICE, "combine", struct ensemble_settings, combine), .choices = "mean|median", .fallback = "mean",
 		.help = "how the members' outputs are combined"},
 	{PARAM(BOOL, "bootstrap", struct ensemble_settings, bootstrap), .fallback = "off",
-		.help = "on: each member learns from a bootstrap sample of the rows"},
+		.help = "on: each member is trained on a bootstrap sample of the training data"},
 	PARAM_END,
 };
 
 const struct predictor predictor_ensemble = {
 	.plugin = {PLUGIN("ensemble", params, struct ensemble_settings),
-		.summary = "mean or median of several predictors; the spread of their outputs determines the confidence",
+		.summary = "mean or median of several predictors. The spread of their outputs gives the uncertainty of the "
+				   "prediction",
 		.finish = ensemble_finish},
 	.model_size = sizeof(struct ensemble_model),
 	.train = ensemble_train,

@@ -40,7 +40,8 @@ static const struct param params[] = {
 
 const struct predictor predictor_oracle = {
 	.plugin = {PLUGIN("oracle", params, struct oracle_settings),
-		.summary = "the true value with a random relative error; no training and no gradient",
+		.summary = "predicts the true value with a random relative error. It needs no training, and provides no input "
+				   "gradient for attacks",
 		.facts = "knows the truth", .idle = "shards|label_noise|drift|retrain|retrain_at", .finish = predictor_finish},
 	.train = oracle_train,
 	.output = oracle_output,

@@ -155,7 +155,7 @@ static const struct param params[] = {TREASURY_PARAMS, SCRIPT_PARAM(struct lua_s
 
 const struct reward_strategy strategy_lua = {
 	.plugin = {PLUGIN("lua", params, struct lua_settings),
-		.summary = "shares in proportion to weights from a script of your own, written in Lua",
+		.summary = "divides the reward pool in proportion to weights that your own Lua script computes",
 		.finish = strategy_finish, .from_file = from_file, .self = offsetof(struct lua_settings, self)},
 	.treasury = &app_treasury,
 	.uses_quality = true,
@@ -175,8 +175,8 @@ static const struct param external_params[] = {
 	RULE_PROGRAM_PARAMS(struct external_settings),
 	{PARAM(CHOICE, "answers", struct external_settings, answers), .choices = "weights|credit|both",
 		.fallback = "weights",
-		.help =
-			"the questions that the program answers: the weights of a session's participants, or the credits of an item's reports"},
+		.help = "what the program computes. weights: each participant's weight in the payout of a session; credit: "
+				"what each report of an item has earned; both: both of these"},
 	PARAM_END,
 };
 
@@ -187,7 +187,9 @@ static const struct plugin *external_variant(const void *settings);
 #define EXTERNAL(has_weights_, credit_) \
 	{ \
 		{.plugin = {PLUGIN("external", external_params, struct external_settings), \
-			 .summary = "shares in proportion to weights that a program of your own computes; needs --allow-external", \
+			 .summary = \
+				 "divides the reward pool in proportion to weights that your own external program computes; needs " \
+				 "--allow-external", \
 			 .finish = strategy_finish, .self = offsetof(struct lua_settings, self), .variant = external_variant, \
 			 .facts = "reads stakes, reads confidence if answers != weights"}, \
 			.treasury = &app_treasury, \
@@ -233,21 +235,32 @@ static bool shipped_finish(void *settings, const struct shape *shape, const char
 
 static const struct param yuma_params[] = {
 	TREASURY_PARAMS,
-	{OWN("kappa", 0, "0.5", "share of the stake that must support a weight"),
+	{OWN("kappa", 0, "0.5",
+		 "fraction of the stake that must give a server at least a certain weight. Weights above this "
+		 "consensus level are clipped to it"),
 		.flags = PARAM_PERCENT | PARAM_EXCLUDE_MIN, .max = 1},
-	{OWN("penalty", 1, "1", "beta: how far bonds follow the clipped weights instead of the reported ones"), .max = 1},
-	{OWN("alpha", 2, "0.1", "share of the new bond in the moving average"), .flags = PARAM_EXCLUDE_MIN, .max = 1},
+	{OWN("penalty", 1, "1",
+		 "how much a validator's bonds (its claims on the servers' rewards) are based on its clipped weights "
+		 "rather than its reported ones, from 0 to 1 (Yuma's beta)"),
+		.max = 1},
+	{OWN("alpha", 2, "0.1",
+		 "weight of the latest item in the moving average of a validator's bonds, which are its claims on the "
+		 "servers' rewards"),
+		.flags = PARAM_EXCLUDE_MIN, .max = 1},
 	PARAM_END,
 };
 SHIPPED(yuma, "yuma", "needs vectors, takes gaps in vectors, weighs by stake, waits for all reports",
-	"shares in proportion to the dividends of Bittensor's Yuma consensus, for vectors of weights; the pool is the validators' half of the emission");
+	"divides the reward pool in proportion to the dividends of Bittensor's Yuma consensus. Reports must "
+	"be vectors of weights, and the pool represents the validators' half of the token emission");
 
 static const struct param peer_prediction_params[] = {
 	TREASURY_PARAMS,
 	{OWN("bin", 0, "1",
-		 "numbers have the same label if they round to the same multiple of it; in the predictions' unit"),
+		 "width of the bins in which numeric reports are compared, in the predictions' unit. Two reports "
+		 "agree if they round to the same multiple of this width"),
 		RANGE(1e-100, 1e100)},
 	PARAM_END,
 };
 SHIPPED(peer_prediction, "peer-prediction", NULL,
-	"shares in proportion to the agreement with other validators beyond chance, without a truth (Dasgupta and Ghosh 2013)");
+	"rewards validators for agreeing with each other more often than by chance, which needs no ground "
+	"truth (Dasgupta and Ghosh 2013)");

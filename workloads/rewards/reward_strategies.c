@@ -162,13 +162,16 @@ bool strategy_finish(void *given, const struct shape *shape, const char **param,
 		.share = function_, \
 	}
 
-STRATEGY(proportional, false, "proportional", "shares in proportion to scores");
+STRATEGY(proportional, false, "proportional",
+	"divides the reward pool in proportion to the validators' contribution scores");
 STRATEGY(tiered, false, "tiered",
-	"shares in proportion to scores, times 0.8725 for the best half of the validators, 0.8575 for the next 30 %, and "
-	"0.85 for the rest");
-STRATEGY(
-	minimum, false, "minimum", "in proportion to scores, but at least half of an equal share for each participant");
-STRATEGY(hybrid, true, "hybrid", "70 % in proportion to scores, 20 % to quality, 10 % to reliability");
+	"divides the reward pool in proportion to contribution scores, and then scales each reward by rank: "
+	"by 0.8725 for the best half of the validators, by 0.8575 for the next 30 %, and by 0.85 for the rest");
+STRATEGY(minimum, false, "minimum",
+	"divides the reward pool in proportion to contribution scores, but guarantees each participant half "
+	"of what an equal split would pay");
+STRATEGY(hybrid, true, "hybrid",
+	"divides 70 % of the reward pool by contribution score, 20 % by quality and 10 % by reliability");
 
 extern const struct reward_strategy strategy_lua;
 extern const struct lua_strategy strategy_yuma, strategy_peer_prediction, strategy_external;

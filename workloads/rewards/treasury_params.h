@@ -9,60 +9,70 @@
 /* Entries of a table. The settings begin with a struct treasury_settings. */
 #define TREASURY_PARAMS \
 	{PARAM(AMOUNT, "pool", struct treasury_settings, pool), .max = FUNDS_MAX, .fallback = "0.1 ether", \
-		.help = "reward pool of a session"}, \
+		.help = "amount that is divided among the validators in each reward session"}, \
 		{PARAM(INT, "sessions", struct treasury_settings, sessions), RANGE(1, 1000), .fallback = "1", \
-			.help = "number of sessions; the run continues until all are paid"}, \
+			.help = "number of reward sessions (payout periods). The run continues until all of them are paid"}, \
 		{PARAM(INT, "epochs", struct treasury_settings, epochs), RANGE(1, 10000), .fallback = "10", \
-			.help = "duration of each session"}, \
+			.help = "length of each reward session, in epochs (ticks of the clock that validators agree on)"}, \
 		EPOCH_PARAM(struct treasury_settings, epoch_ns), \
 		{PARAM(DURATION, "work", struct treasury_settings, work_ns), .max = 1e15, .fallback = "60 s", \
-			.help = \
-				"computing time credited for each epoch in which a validator was present; scores are whole numbers in " \
-				"proportion to this time, so small values make scores coarse"}, \
+			.help = "computing time that a validator is credited with for each epoch in which it was present. " \
+					"Contribution scores are proportional to this time and rounded down to whole numbers, so a small " \
+					"value makes them coarse"}, \
 		{PARAM(CHOICE, "consistency", struct treasury_settings, consistency), .choices = "norm|spread", \
 			.fallback = "norm", .facts = "depends on units if consistency = norm", \
-			.help = "measure of quality. norm: the mean norm of gradients, up to 10; spread: how little the norms " \
-					"vary (1 - sd / mean)"}, \
+			.help = "how the norms of a validator's gradients enter its quality score. norm: a larger mean norm is " \
+					"better, up to 10; spread: less variation is better, measured as 1 - sd / mean"}, \
 		{PARAM(CHOICE, "outliers", struct treasury_settings, outliers), .choices = "none|z|mad", .fallback = "none", \
-			.help = "test for outliers among the scores. z: standard deviations from the mean; mad: median absolute " \
-					"deviations from the median"}, \
+			.help = "how outliers among the contribution scores are detected. z: by their distance from the mean, in " \
+					"standard deviations; mad: by their distance from the median, in robust standard deviations " \
+					"(1.4826 times the median absolute deviation)"}, \
 		{PARAM(REAL, "limit", struct treasury_settings, outlier_limit), .max = 1e6, .fallback = "3", \
-			.when = "outliers != none", .help = "distance at which a score becomes an outlier"}, \
+			.when = "outliers != none", \
+			.help = "number of standard deviations beyond which a contribution score is an outlier (see `outliers`)"}, \
 		{PARAM(BOOL, "exclude", struct treasury_settings, exclude), .fallback = "off", .when = "outliers != none", \
-			.help = "on: outliers get no reward"}, \
+			.help = "on: validators whose contribution scores are outliers get no reward"}, \
 		{PARAM(AMOUNT, "funds", struct treasury_settings, funds), .max = FUNDS_MAX, .fallback = "10 ether", \
-			.help = \
-				"initial balance of each validator's account, and of the operator's account, which pays for the pools"}, \
+			.help = "initial balance of each validator, and of the operator who funds the reward pools"}, \
 		{PARAM(AMOUNT, "stake", struct treasury_settings, stake), .max = FUNDS_MAX, .fallback = "0", \
-			.help = "stake that each validator must deposit to get a share"}, \
+			.help = "stake that each validator must deposit to be eligible for rewards"}, \
 		{PARAM(REAL, "slash", struct treasury_settings, slash), .max = 1, .fallback = "0", .unit = "fraction", \
-			.when = "outliers != none", .help = "share of an outlier's stake that goes to the operator"}, \
+			.when = "outliers != none", \
+			.help = "fraction of a validator's stake that is forfeited to the operator of the reward contract if its " \
+					"contribution score is an outlier"}, \
 		{PARAM(INT, "claim_epochs", struct treasury_settings, claim_epochs), RANGE(1, 1e9), .fallback = "100", \
-			.help = "time for claims after the calculation; then the operator may withdraw the rest"}, \
+			.help = "number of epochs in which validators can claim their rewards once these are calculated. " \
+					"Afterwards, the operator may withdraw what is left"}, \
 		{PARAM(DURATION_RANGE, "pause", struct treasury_settings, pause_ns), .flags = PARAM_BEGINS, \
 			.no_limit = {"off", SIM_NEVER}, .fallback = "off", .unit = "s", \
-			.help = "beginning and end of a pause in which the operator stops all payments"}, \
+			.help = "start and end of a period in which the operator of the reward contract suspends all payments"}, \
 		{PARAM(INT, "claims", struct treasury_settings, claims), RANGE(1, 1000), .fallback = "1", \
-			.help = "number of shares that a validator claims in one transaction; at the end it claims the rest"}, \
+			.help = "number of sessions whose rewards a validator claims together in one transaction. It claims any " \
+					"remaining rewards at the end"}, \
 		{PARAM(NUMBERS, "plan.begins", struct treasury_settings, plan.begins), RANGE(0, 1e6), .flags = PARAM_NONE, \
 			.fallback = "none", \
-			.help = "first epoch of each session, so that sessions can overlap; none: they follow one another"}, \
+			.help = "epoch in which each reward session starts, which allows sessions to overlap; none: they run one " \
+					"after another"}, \
 		{PARAM(NUMBERS, "plan.epochs", struct treasury_settings, plan.epochs), RANGE(0, 10000), .flags = PARAM_NONE, \
-			.fallback = "none", .help = "duration of each session; none: `epochs`"}, \
+			.fallback = "none", \
+			.help = "length of each reward session, in epochs; none: all have the length `epochs`"}, \
 		{PARAM(NUMBERS, "plan.pools", struct treasury_settings, plan.pools), RANGE(0, 1e9), .flags = PARAM_NONE, \
-			.fallback = "none", .unit = "ether", .help = "reward pool of each session; none: `pool`"}, \
+			.fallback = "none", .unit = "ether", \
+			.help = "reward pool of each session; none: all have the amount `pool`"}, \
 		{PARAM(GROUPS, "plan.members", struct treasury_settings, plan.members), .flags = PARAM_NONE, \
 			.fallback = "none", \
-			.help = "validators that take part in each session; none: all, or the members of its training"}, \
+			.help = "validators that take part in each reward session; none: all validators, or those of the " \
+					"training session that it pays for"}, \
 		{PARAM(NUMBERS, "plan.trainings", struct treasury_settings, plan.trainings), RANGE(0, 1e6), \
 			.flags = PARAM_NONE, .fallback = "none", \
-			.help = "for each session, the session of `fltrain` that it pays for, from 0; none: each pays for all"}, \
+			.help = "for each reward session, the index of the `fltrain` training session that it pays for, starting " \
+					"at 0; none: each pays for all training sessions"}, \
 	{ \
 		PARAM(TABLE, "data", struct treasury_settings, data), \
 			.columns = TREASURY_COLUMNS "|@validator/node/id/index", \
-			.help = \
-				"a CSV file of contributions, with one row per validator: seconds, accepted, rejected, norm, latency " \
-				"(ms), uptime (negative or missing: unknown); replaces the contributions of the run" \
+			.help = "a CSV file of contributions to use instead of those measured in the run. It has one row per " \
+					"validator, and the columns seconds, accepted, rejected, norm, latency (ms) and uptime. A " \
+					"negative or missing latency or uptime is treated as unknown" \
 	}
 
 /* Checks the settings of a run: an account cannot pay more than its initial funds. */

@@ -50,7 +50,7 @@ static const struct param steady_params[] = {
 
 static const struct arrival_process poisson = {
 	.plugin = {.name = "poisson",
-		.summary = "Poisson process: independent exponential gaps",
+		.summary = "Poisson process: the times between arrivals are independent and exponentially distributed",
 		.facts = "is a Poisson process",
 		.params = steady_params,
 		.settings_size = sizeof(struct steady)},
@@ -61,7 +61,7 @@ static const struct arrival_process poisson = {
 
 static const struct arrival_process regular = {
 	.plugin = {.name = "regular",
-		.summary = "equal gaps, rounded to the nearest nanosecond",
+		.summary = "arrivals at equal intervals, rounded to the nearest nanosecond",
 		.params = steady_params,
 		.settings_size = sizeof(struct steady)},
 	.gap = regular_gap,
@@ -86,7 +86,7 @@ static const struct arrival_process burst = {
 		.params = (const struct param[]){{PARAM(INT, "size", struct burst, size), RANGE(1, 1e9), .fallback = "100",
 											 .unit = "items", .help = "number of arrivals in a burst"},
 			{PARAM(DURATION, "every", struct burst, every_ns), .flags = PARAM_EXCLUDE_MIN, .max = 9e18,
-				.fallback = "1 s", .help = "time between bursts, and before the first"},
+				.fallback = "1 s", .help = "time between bursts, and also the time until the first one"},
 			PARAM_END},
 		.settings_size = sizeof(struct burst)},
 	.gap = burst_gap,
@@ -125,7 +125,7 @@ static const struct arrival_process ramp = {
 			{PARAM(RATE, "end", struct ramp, end), .max = RATE_MAX, .fallback = "100 /s", .unit = "1/s",
 				.help = "final rate"},
 			{PARAM(DURATION, "over", struct ramp, over_ns), .flags = PARAM_EXCLUDE_MIN | PARAM_RAMP, .max = 9e18,
-				.fallback = "60 s", .help = "duration of the change"},
+				.fallback = "60 s", .help = "time over which the rate changes from `start` to `end`"},
 			PARAM_END},
 		.settings_size = sizeof(struct ramp)},
 	.gap = ramp_gap,
@@ -168,11 +168,14 @@ static const struct arrival_process mmpp = {
 		.params = (const struct param[]){{PARAM(RATE, "low", struct mmpp, low), .max = RATE_MAX, .fallback = "10 /s",
 											 .unit = "1/s", .help = "initial rate"},
 			{PARAM(RATE, "high", struct mmpp, high), .flags = PARAM_EXCLUDE_MIN, .max = RATE_MAX, .fallback = "1000 /s",
-				.unit = "1/s", .help = "other rate"},
+				.unit = "1/s",
+				.help = "arrival rate in the second state, to which the process switches at random times"},
 			{PARAM(DURATION, "low_for", struct mmpp, low_for_ns), .flags = PARAM_EXCLUDE_MIN, .max = 9e18,
-				.fallback = "9 s", .help = "mean duration of the initial rate; exponential"},
+				.fallback = "9 s",
+				.help = "mean time for which the process stays at its initial rate (exponentially distributed)"},
 			{PARAM(DURATION, "high_for", struct mmpp, high_for_ns), .flags = PARAM_EXCLUDE_MIN, .max = 9e18,
-				.fallback = "1 s", .help = "mean time until the arrivals return to their first rate; exponential"},
+				.fallback = "1 s",
+				.help = "mean time for which the process stays at the rate `high` (exponentially distributed)"},
 			PARAM_END},
 		.settings_size = sizeof(struct mmpp)},
 	.gap = mmpp_gap,
@@ -217,7 +220,7 @@ static bool trace_finish(void *settings, const struct shape *shape, const char *
 
 static const struct arrival_process trace = {
 	.plugin = {.name = "trace",
-		.summary = "times from a file",
+		.summary = "arrival times are read from a file",
 		.params =
 			(const struct param[]){
 				{PARAM(TABLE, "file", struct recorded, times), .flags = PARAM_REQUIRED, .unit = "s",

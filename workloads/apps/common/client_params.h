@@ -9,8 +9,9 @@
 #define QUEUE_PARAM \
 	PARAM(INT, "queue", struct workload_common, queue), \
 		.no_limit = {"unlimited", INT64_MAX}, RANGE(1, 1e9), .fallback = "unlimited", .unit = "requests", \
-		.help = "maximum number of requests waiting to be proposed; further requests are refused, and clients " \
-				"repeat them after `client_timeout`; any limit enables KPIs such as `queue_max`"
+		.help = "maximum number of requests that can wait to be proposed. Further requests are refused, and " \
+				"their clients retry after `client_timeout`. KPIs such as `queue_max` are measured only if a " \
+				"limit is set"
 
 #define CLIENT_TIMEOUT_PARAM \
 	PARAM(DURATION, "client_timeout", struct workload_common, client_timeout_ns), \
@@ -27,32 +28,35 @@
 /* `conflict_help` describes the shared object. The settings begin with a struct workload_common. */
 #define CLIENT_PARAMS(conflict_when, conflict_help) \
 	{PARAM(INT, "clients", struct workload_common, clients), RANGE(1, 1e5), .fallback = "1", \
-		.help = "number of clients; with regions, client i is in the region of validator i mod n"}, \
+		.help = "number of clients. If the network has regions, client i is in the same region as validator i mod n"}, \
 		{PARAM(INT, "outstanding", struct workload_common, outstanding), RANGE(1, 1e6), .fallback = "1", \
-			.when = "arrivals = none", .help = "closed loop: number of concurrent requests per client"}, \
+			.when = "arrivals = none", \
+			.help = "number of requests that each client keeps in flight in a closed loop, that is, if `arrivals` is " \
+					"not set"}, \
 		{PARAM(BYTES, "size", struct workload_common, size_bytes), RANGE(0, 1e6), \
 			/* this keeps the largest batch that the protocols allow below 4 GiB */ .fallback = "0 B", \
-			.unit = "bytes", .help = "payload of a request; at most 1 MB"}, \
+			.unit = "bytes", .help = "size of a request's payload, at most 1 MB"}, \
 		{PARAM(REAL, "conflict", struct workload_common, conflict), RANGE(0, 1), .fallback = "0", \
 			.when = conflict_when, .help = conflict_help}, \
 		{PARAM(PLUGIN, "arrivals", struct workload_common, arrivals), .registry = &arrival_registry, \
-			.help = "open loop: arrival process of requests, independent of answers; unset: closed loop"}, \
+			.help = "arrival process of requests, which then arrive whether or not earlier ones are answered (open " \
+					"loop). If unset, a client sends a new request whenever one is answered (closed loop)"}, \
 		{PARAM(INT, "reply_quorum", struct workload_common, reply_quorum), .flags = PARAM_AUTO, RANGE(1, 1e6), \
 			.fallback = "auto", .unit = "validators", \
-			.help = "number of equal replies that a client needs to accept an answer; auto: set by the protocol"}, \
+			.help = "number of matching replies that a client needs to accept an answer; auto: the number that the " \
+					"protocol prescribes"}, \
 		{PARAM(CHOICE, "failover", struct workload_common, failover), .flags = PARAM_YIELDS, .choices = "next|spread", \
 			.fallback = "next", \
-			.help = \
-				"where a client turns if it asks only its own validator, as in a graph or with a mempool, and gets no " \
-				"answer; next: to the next validator; spread: to all others in turn"}, \
+			.help = "where a client sends its requests if its own validator does not reply. next: to the next " \
+					"validator; spread: to all other validators in turn. This applies only if each client sends to a " \
+					"single validator, as in DAG protocols or with a mempool"}, \
 		{QUEUE_PARAM}, \
 	{ \
 		CLIENT_TIMEOUT_PARAM, \
-			.help = \
-				"time without an answer after which a client repeats its request, also to other validators; at least " \
-				"twice the latency of its earlier requests; auto: " \
-				"longer if requests must wait for a slot, a planned pause or earlier requests, or if clients ask " \
-				"all validators at once" \
+			.help = "time that a client waits for a reply before it retransmits its request, also to other " \
+					"validators. The timeout doubles with each retry, and grows if the client's earlier requests " \
+					"were slow. The default (auto) is longer if requests must wait for a slot, a planned pause or " \
+					"earlier requests, or if clients send to all validators at once" \
 	}
 
 #endif

@@ -28,9 +28,10 @@ static const struct plugin *from_file(
 
 static const struct param params[] = {SCRIPT_PARAM(struct billed_settings, "billed"), PARAM_END};
 
-static const struct plugin billed_actual = {.name = "actual", .summary = "the decided weight and the measured volume"};
+static const struct plugin billed_actual = {
+	.name = "actual", .summary = "bills the decided weight and the measured volume as they are"};
 static const struct plugin billed_lua = {PLUGIN("lua", params, struct billed_settings),
-	.summary = "weight and volume from a script of your own, written in Lua", .from_file = from_file,
+	.summary = "your own Lua script computes the billed weight and volume", .from_file = from_file,
 	.self = offsetof(struct billed_settings, self)};
 
 static const struct plugin *const kinds[] = {&billed_actual, &billed_lua, NULL};

@@ -54,7 +54,9 @@ static void model_draw(const void *settings, struct random_stream *stream, doubl
 }
 
 static const struct parcel_source model = {
-	.plugin = {.name = "model", .summary = "correlated lognormal sides and density, fitted to 32,945 real parcels"},
+	.plugin = {.name = "model",
+		.summary =
+			"parcel dimensions and density have correlated lognormal distributions, fitted to 32,945 real parcels"},
 	.draw = model_draw,
 };
 
@@ -107,14 +109,15 @@ static const struct param uniform_params[] = {
 	UNIFORM_END("height_min", min, PARCEL_HEIGHT, "2", SIDE_MAX, "cm", "minimum height"),
 	UNIFORM_END("height_max", max, PARCEL_HEIGHT, "35", SIDE_MAX, "cm", "maximum height"),
 	UNIFORM_END("density_min", min, PARCEL_DENSITY, "0.2", DENSITY_MAX, "",
-		"minimum density factor; 1: the typical density of a parcel of this size"),
-	UNIFORM_END("density_max", max, PARCEL_DENSITY, "3", DENSITY_MAX, "", "maximum density factor"),
+		"minimum density, relative to the typical density of a parcel of the same size"),
+	UNIFORM_END("density_max", max, PARCEL_DENSITY, "3", DENSITY_MAX, "",
+		"maximum density, relative to the typical density of a parcel of the same size"),
 	PARAM_END,
 };
 
 static const struct parcel_source uniform = {
 	.plugin = {PLUGIN("uniform", uniform_params, struct parcel_uniform),
-		.summary = "independent uniform sides and density", .finish = uniform_finish},
+		.summary = "parcel dimensions and density have independent uniform distributions", .finish = uniform_finish},
 	.draw = uniform_draw,
 };
 
@@ -144,7 +147,8 @@ static void exponential_draw(const void *settings, struct random_stream *stream,
 	{ \
 		.name = name_, .kind = PARAM_REAL, .flags = PARAM_EXCLUDE_MIN, \
 		.offset = offsetof(struct parcel_exponential, mean) + feature_ * sizeof(double), .max = max_, \
-		.fallback = fallback_, .unit = unit_, .help = "mean of the exponential part, to which the minimum is added" \
+		.fallback = fallback_, .unit = unit_, \
+		.help = "mean of the exponential distribution. The minimum is added to each value that is drawn from it" \
 	}
 
 static const struct param exponential_params[] = {
@@ -153,13 +157,15 @@ static const struct param exponential_params[] = {
 	EXPONENTIAL_MEAN("height_mean", PARCEL_HEIGHT, "16", SIDE_MAX, "cm"),
 	EXPONENTIAL_MEAN("density_mean", PARCEL_DENSITY, "1.3", DENSITY_MAX, ""),
 	LEAST(struct parcel_exponential, side_min, "1", SIDE_MAX, "cm", "minimum length, width and height"),
-	LEAST(struct parcel_exponential, density_min, "0.1", DENSITY_MAX, "", "minimum density factor"),
+	LEAST(struct parcel_exponential, density_min, "0.1", DENSITY_MAX, "",
+		"minimum density, relative to the typical density of a parcel of the same size"),
 	PARAM_END,
 };
 
 static const struct parcel_source exponential = {
 	.plugin = {PLUGIN("exponential", exponential_params, struct parcel_exponential),
-		.summary = "independent exponential sides and density, each above a minimum"},
+		.summary =
+			"parcel dimensions and density have independent exponential distributions, each shifted by a minimum"},
 	.draw = exponential_draw,
 };
 
@@ -207,12 +213,14 @@ static bool normal_finish(void *settings, const struct shape *shape, const char 
 	{ \
 		.name = name_, .kind = PARAM_REAL, .flags = PARAM_EXCLUDE_MIN, \
 		.offset = offsetof(struct parcel_normal, mean) + feature_ * sizeof(double), .max = max_, \
-		.fallback = fallback_, .unit = unit_, .help = "mean before truncation" \
+		.fallback = fallback_, .unit = unit_, \
+		.help = "mean of the normal distribution, before it is truncated at the minimum" \
 	}
 #define NORMAL_SD(name_, feature_, fallback_, max_, unit_) \
 	{ \
 		.name = name_, .kind = PARAM_REAL, .offset = offsetof(struct parcel_normal, sd) + feature_ * sizeof(double), \
-		.max = max_, .fallback = fallback_, .unit = unit_, .help = "standard deviation before truncation" \
+		.max = max_, .fallback = fallback_, .unit = unit_, \
+		.help = "standard deviation of the normal distribution, before it is truncated at the minimum" \
 	}
 
 static const struct param normal_params[] = {
@@ -227,13 +235,15 @@ static const struct param normal_params[] = {
 	LEAST(struct parcel_normal, side_min, "1", SIDE_MAX, "cm",
 		"minimum length, width and height; smaller values are drawn again"),
 	LEAST(struct parcel_normal, density_min, "0.1", DENSITY_MAX, "",
-		"minimum density factor; smaller values are drawn again"),
+		"minimum density, relative to the typical density of a parcel of the same size; smaller values are "
+		"drawn again"),
 	PARAM_END,
 };
 
 static const struct parcel_source normal = {
 	.plugin = {PLUGIN("normal", normal_params, struct parcel_normal),
-		.summary = "independent normal sides and density, each above a minimum", .finish = normal_finish},
+		.summary = "parcel dimensions and density have independent normal distributions, each truncated at a minimum",
+		.finish = normal_finish},
 	.draw = normal_draw,
 };
 

@@ -38,55 +38,62 @@ static bool finish_size(void *settings, const struct shape *shape, const char **
 	{ \
 		PARAM(INT, "size", struct committee_settings, size), \
 			.flags = PARAM_AUTO, RANGE(1, SIM_NODES_MAX), .fallback = "auto", \
-			.help = "number of members; auto: a quarter of the validators, rounded up, unless the members are listed" \
+			.help = "number of committee members. auto: a quarter of the validators, rounded up, or the number of " \
+					"`members` if these are listed" \
 	}
 #define COMMON_PARAMS \
 	{PARAM(INT, "keep", struct committee_settings, keep), .flags = PARAM_AUTO, RANGE(1, SIM_NODES_MAX), \
 		.fallback = "auto", \
-		.help = "number of best updates that reach the aggregator; auto: half of the round's quorum, rounded up"}, \
+		.help = "number of top-scoring updates that are passed to the aggregator; auto: half of the round's " \
+				"quorum, rounded up"}, \
 		{PARAM(CHOICE, "score", struct committee_settings, score), .choices = "loss|accuracy", .fallback = "loss", \
-			.help = "what a member measures on its own rows, for the model after one update alone"}, \
+			.help = "the metric by which a committee member scores an update. The member applies this update alone " \
+					"to the model, and evaluates the result on its own data"}, \
 		{PARAM(CHOICE, "attackers", struct committee_settings, attackers), .choices = "honest|collude|reverse", \
 			.fallback = "honest", \
-			.help = \
-				"how members score while any of their attacks lasts. collude: they give attackers' updates the best possible score; reverse: the best update gets the score of the worst, and so on"}, \
+			.help = "how attackers on the committee score updates while one of their attacks is active. honest: like " \
+					"any other member; collude: they give attackers' updates the best possible score; reverse: they " \
+					"reverse the ranking, so the best update gets the worst one's score"}, \
 		{PARAM(DURATION, "compute", struct committee_settings, compute_ns), .max = 1e12, .fallback = "0 s", \
 			.help = "time that a member needs to score one update"}, \
 		PARAM_END
 
 static const struct param fixed_params[] = {
 	{PARAM(NODES, "members", struct committee_settings, members), .flags = PARAM_REQUIRED,
-		.help = "the validators that score in all rounds, and never train"},
+		.help = "the validators that form the committee. They score the updates in every round, and never train"},
 	COMMON_PARAMS,
 };
 static const struct param drawn_params[] = {SIZE_PARAM, COMMON_PARAMS};
 static const struct param elected_params[] = {
 	SIZE_PARAM,
 	{PARAM(NODES, "members", struct committee_settings, members),
-		.help = "the committee of the first round; unset: it is drawn"},
+		.help = "the committee of the first round. If unset, it is drawn at random"},
 	COMMON_PARAMS,
 };
 
 static const struct committee_kind committee_fixed = {
 	.plugin = {PLUGIN("fixed", fixed_params, struct committee_settings),
-		.summary = "the same members validate the updates of all rounds", .facts = "needs shared reports",
+		.summary = "the same committee members validate the updates in every round", .facts = "needs shared reports",
 		.finish = finish_size},
 	.choice = COMMITTEE_FIXED};
 
 static const struct committee_kind committee_random = {
 	.plugin = {PLUGIN("random", drawn_params, struct committee_settings),
-		.summary = "each round draws its members uniformly", .facts = "needs shared reports", .finish = finish_size},
+		.summary = "a new committee is drawn uniformly at random for each round", .facts = "needs shared reports",
+		.finish = finish_size},
 	.choice = COMMITTEE_RANDOM};
 
 static const struct committee_kind committee_stake = {
 	.plugin = {PLUGIN("stake", drawn_params, struct committee_settings),
-		.summary = "each round draws its members one after another, with probabilities in proportion to `stakes`",
+		.summary =
+			"a new committee is drawn for each round, without replacement and with probabilities proportional to "
+			"`stakes`",
 		.facts = "needs shared reports, reads stakes", .finish = finish_size},
 	.choice = COMMITTEE_BY_STAKE};
 
 static const struct committee_kind committee_elected = {
 	.plugin = {PLUGIN("elected", elected_params, struct committee_settings),
-		.summary = "the trainers with the best scores are the next round's members, as in BFLC",
+		.summary = "the nodes whose updates scored best form the next round's committee, as in BFLC",
 		.facts = "needs shared reports", .finish = finish_size},
 	.choice = COMMITTEE_ELECTED};
 

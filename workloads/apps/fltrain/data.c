@@ -664,14 +664,14 @@ double data_scaled(const struct data *data, uint32_t feature, double value)
 
 static const struct param dirichlet_params[] = {
 	{PARAM(REAL, "alpha", struct spread_settings, alpha), .flags = PARAM_EXCLUDE_MIN, .max = 1e9, .fallback = "0.1",
-		.help = "concentration of the Dirichlet distribution: with .1 most nodes have one or two classes, with 100 "
-				"all nodes have similar data"},
+		.help = "concentration of the Dirichlet distribution. With 0.1, most nodes have only one or two classes, and "
+				"with 100, all nodes have similar data"},
 	PARAM_END,
 };
 
 static const struct param similarity_params[] = {
 	{PARAM(REAL, "common", struct spread_settings, common), .max = 1, .fallback = "0.5",
-		.help = "share of the rows that is distributed at random (gamma); the rest is sorted by label"},
+		.help = "fraction of the samples that is assigned at random (gamma in the paper); the rest is sorted by label"},
 	PARAM_END,
 };
 
@@ -679,13 +679,15 @@ static const struct param similarity_params[] = {
 	static const struct spread_kind spread_##name_ = { \
 		.plugin = {PLUGIN(#name_, params_, struct spread_settings), .summary = summary_}, .how = how_}
 
-SPREAD(equal, SPREAD_EQUAL, NULL, "rows are distributed at random, equally many for each node");
+SPREAD(equal, SPREAD_EQUAL, NULL, "IID partition: samples are assigned at random, and each node gets the same number");
 SPREAD(dirichlet, SPREAD_DIRICHLET, dirichlet_params,
-	"each label's rows are distributed in shares from a Dirichlet distribution (Hsu and others 2019)");
+	"non-IID partition: the samples of each class are divided among the nodes in proportions drawn from "
+	"a Dirichlet distribution (Hsu and others 2019)");
 SPREAD(similarity, SPREAD_SIMILARITY, similarity_params,
-	"a share of the rows is distributed at random; the rest is sorted by label and cut into equal parts (Karimireddy "
-	"and others 2020)");
-SPREAD(sorted, SPREAD_SORTED, NULL, "rows are sorted by label and cut into equal parts");
+	"partly IID partition: a fraction of the samples is assigned at random, and the rest is sorted by "
+	"label and split into equal parts (Karimireddy and others 2020)");
+SPREAD(sorted, SPREAD_SORTED, NULL,
+	"non-IID partition: samples are sorted by label and split into equal parts, one per node");
 
 static const struct plugin *const spreads[] = {
 	&spread_equal.plugin, &spread_dirichlet.plugin, &spread_similarity.plugin, &spread_sorted.plugin, NULL};

@@ -303,13 +303,14 @@ static const char *const events[] = {[EVENT_BEGUN] = "training-begun",
 static const struct param external_params[] = {
 	PROGRAM_PARAMS(struct external_settings),
 	{PARAM(INT, "parameters", struct external_settings, parameters), .flags = PARAM_REQUIRED, RANGE(1, 1e8),
-		.help = "number of weights, and of values in a gradient"},
+		.help = "number of the model's weights, which is also the length of a gradient"},
 	{PARAM(CHOICE, "labels", struct external_settings, labels), .choices = "classes|numbers", .fallback = "classes",
-		.help = "the labels of the data: classes from 0, or numbers"},
+		.help = "type of the labels. classes: class indices, starting at 0; numbers: regression targets"},
 	PARAM_END,
 };
 
-MODEL(linear, MODEL_LINEAR, NULL, struct external_settings, "one output, by least squares");
+MODEL(
+	linear, MODEL_LINEAR, NULL, struct external_settings, "linear regression with one output and a squared-error loss");
 MODEL(logistic, MODEL_LOGISTIC, NULL, struct external_settings, "softmax regression");
 MODEL(mlp, MODEL_MLP, NULL, struct external_settings, "a neural network with one hidden layer");
 MODEL(external, MODEL_EXTERNAL, external_params, struct external_settings,
@@ -329,180 +330,204 @@ static const struct param params[] = {
 		.help = "number of units in the hidden layer"},
 	{PARAM(TABLE, "data", struct fltrain, data.table), .fallback = "digits", .builtin = data_builtin,
 		.columns = DATA_COLUMNS,
-		.help =
-			"digits (Alpaydin and Kaynak, 8 x 8 pixels), synthetic, a CSV file of features and a label, or program: "
-			"the external model has its own data"},
+		.help = "the data set. It can be digits (8 x 8 images by Alpaydin and Kaynak), synthetic, or a CSV file of "
+				"features and a label. Write program if an external model brings its own data"},
 	{PARAM(STRING, "label", struct fltrain, data.label), .flags = PARAM_NONE | PARAM_HEADING, .fallback = "none",
-		.help =
-			"heading of the label's column in a file; none: the column called label, class, target or y, otherwise the "
-			"last. Up to 1,000 words or whole numbers may name classes, and a program's numbers must be from 0 to 999"},
+		.help = "name of the file's label column. none: the column called label, class, target or y, or else the "
+				"last one. Class labels can be words or whole numbers, with at most 1,000 classes. For an external "
+				"program, numbered classes must be from 0 to 999"},
 	{PARAM(NAMES, "inputs", struct fltrain, inputs.columns), .flags = PARAM_NONE, .fallback = "[]",
 		.facts = "names the features",
-		.help =
-			"the columns of a file that the model learns from, read like the `features` of `readings`: each word of a column becomes a feature; []: all columns of numbers"},
+		.help = "the file's columns that are used as features. As with `features` in the workload `readings`, a "
+				"column of words is one-hot encoded. An empty list selects all numeric columns"},
 	{PARAM(NAMES, "missing", struct fltrain, inputs.missing), .flags = PARAM_NONE, .fallback = "[]",
-		.help = "with `inputs`: further spellings of an empty cell, such as -200"},
+		.help = "further values that mark a missing cell in the columns of `inputs`, such as -200"},
 	{PARAM(CHOICE, "intercept", struct fltrain, intercept), .choices = "zero|mean", .fallback = "zero",
 		.when = "model = linear",
-		.help =
-			"the intercept before the training. mean: the mean label of the training rows, so that the labels' level need not be learned"},
+		.help = "initial value of the model's intercept. zero: 0; mean: the mean of the training labels, so that the "
+				"model does not have to learn their offset"},
 	{PARAM(BOOL, "standardise", struct fltrain, data.standardise), .fallback = "on",
 		.facts = "standardises features if standardise = on",
-		.help =
-			"on: each feature of a file is scaled to mean 0 and standard deviation 1 over all rows of `data`; off: the model sees the file's numbers. "
-			"The variance divides by the number of rows, a constant feature becomes 0, and "
-			"`test_data` gets the same shift and scale"},
+		.help = "on: each feature of a file is scaled to mean 0 and standard deviation 1; off: the values are used "
+				"as they are. The mean and the population variance are computed over all rows of `data`, and also "
+				"applied to `test_data`. A constant feature becomes 0"},
 	{PARAM(BOOL, "whiten", struct fltrain, data.whiten), .fallback = "off", .when = "standardise = on",
 		.help =
-			"on: each feature of a file also loses its correlation with the earlier ones, which speeds up the training"},
-	INT("rows", data.rows, 10, 1e6, "2000", "`synthetic`: number of rows"),
+			"on: the features of a file are also decorrelated (whitened, by Gram-Schmidt), which speeds up training"},
+	INT("rows", data.rows, 10, 1e6, "2000", "number of samples in the `synthetic` data set"),
 	INT("features", data.features, 1, 1e4, "20",
-		"`synthetic`: number of features, standard normal around the centre of their class"),
-	INT("classes", data.classes, 2, 1000, "10", "`synthetic`: number of classes"),
+		"number of features in the `synthetic` data set. Each has standard normal noise around the centre of "
+		"the sample's class"),
+	INT("classes", data.classes, 2, 1000, "10", "number of classes in the `synthetic` data set"),
 	CHOICE("test", test, "drawn|last", "drawn",
-		"which rows test the model. drawn: chosen at random by the seed; last: the last rows, whose digits were written by other people"),
+		"how the test set is chosen. drawn: at random, depending on the seed; last: the last rows of the "
+		"data. In the digits data set, these were written by other people than the earlier rows"),
 	{PARAM(INT, "test_rows", struct fltrain, data.test_rows), .flags = PARAM_NONE, RANGE(1, 1e8), .fallback = "none",
-		.help = "number of rows that test the model; none: a fifth (360 digits)"},
+		.help = "number of samples in the test set; none: 20 % of the data, which is 360 samples for the digits"},
 	{PARAM(TABLE, "test_data", struct fltrain, data.test_table), .flags = PARAM_NONE, .fallback = "none",
 		.columns = DATA_COLUMNS,
-		.help = "a CSV file with the columns of `data`, whose rows test the model; all rows of `data` then train it"},
+		.help = "a separate CSV file with the test set, with the same columns as `data`. All rows of `data` are then "
+				"used for training"},
 	{PARAM(STRING, "test_label", struct fltrain, data.test_label), .flags = PARAM_NONE | PARAM_HEADING,
-		.fallback = "none", .help = "as `label`, for `test_data`"},
+		.fallback = "none", .help = "name of the label column in `test_data`; see `label`"},
 	CHOICE("precision", precision, "double|single", "double",
-		"single: the model and the usual aggregators compute with floats of 32 bits, which is about twice as fast for a large model. "
-		"Means, medians, trimmed means, `nnm` and simple attacks use the floats. Scorers and "
-		"most other aggregators and attacks convert them to doubles, as all aggregators do "
-		"with `clip`, `reputation` or rewards. A server keeps its weights as doubles. A class "
-		"with a probability below 1e-15 adds nothing to a gradient"),
+		"floating-point precision of training. single uses 32-bit floats, which is about twice as fast for a "
+		"large model. This applies to the model, means, medians, trimmed means, `nnm` and simple attacks. "
+		"Scorers and most other aggregators and attacks still compute in double precision, as do all "
+		"aggregators if `clip`, `reputation` or rewards are used. The server's weights also remain doubles. "
+		"In single precision, class probabilities below 1e-15 are left out of the gradient"),
 	INT("evaluate_every", evaluate_every, 1, 1e6, "1",
-		"number of rounds from one test of the model to the next; the last model is always tested. "
-		"Rounds without a test have NaN in the table `rounds`, and the latest test loss "
-		"as their item's value"),
+		"number of rounds between evaluations of the model on the test set. The final model is always "
+		"evaluated. A round without an evaluation has NaN in the table `rounds`, and the latest test loss as "
+		"its decided value"),
 	{PARAM(PLUGIN, "shards", struct fltrain, data.shards), .flags = PARAM_ESSENTIAL, .registry = &spread_registry,
-		.fallback = "equal", .when = "shards_by = none", .help = "distribution of the other rows over the nodes"},
+		.fallback = "equal", .when = "shards_by = none",
+		.help = "how the training samples are partitioned among the nodes, for example IID or non-IID"},
 	{PARAM(STRING, "shards_by", struct fltrain, data.shards_by), .flags = PARAM_NONE, .fallback = "none",
 		.facts = "names the owners of rows",
-		.help =
-			"heading of a column of `data` with the name of each row's client; the names are numbered in sorted order, and each gets a shard. "
-			"Numbers sort before words. Drawn test rows leave each client at least one row. "
-			"Without a `population`, other keys may call the nodes by these names"},
+		.help = "name of a column of `data` that says which client owns each row. Each client's rows form one shard. "
+				"Clients are numbered in the sorted order of their names, with numbers before words. A random test "
+				"set leaves each client at least one row. Without a `population`, other keys can refer to nodes by "
+				"these names"},
 	{PARAM(INT, "population", struct fltrain, population), .flags = PARAM_NONE, RANGE(1, 1e6), .fallback = "none",
 		.facts = "has a population",
-		.help =
-			"number of clients, which have the shards and train instead of the validators; attacks on gradients choose their attackers among them. none: the validators train"},
+		.help = "number of separate clients that hold the data and train, as in cross-device federated learning. "
+				"Attacks on gradients then corrupt clients instead of validators. none: the validators hold the data "
+				"and train"},
 	{PARAM(INT, "cohort", struct fltrain, cohort), RANGE(1, 5000), .fallback = "10", .when = "population != none",
 		.facts = "has a cohort",
-		.help =
-			"number of clients that are drawn for each round, uniformly and without replacement; a round waits for all, or for their `quorum_share`"},
+		.help = "number of clients sampled for each round, uniformly and without replacement. A round waits for all "
+				"of them, or for the fraction `quorum_share`"},
 	{PARAM(REAL, "answers.dropout", struct fltrain, answers.dropout), .flags = PARAM_PERCENT, .max = 1, .fallback = "0",
 		.when = "population != none",
-		.help = "probability that a drawn client drops out of its round, and sends nothing"},
+		.help = "probability that a sampled client drops out of its round and sends nothing"},
 	{PARAM(PLUGIN, "answers.time", struct fltrain, answers.time), .registry = &latency_extra_registry,
 		.fallback = "none", .when = "population != none",
-		.help =
-			"time that a drawn client takes besides `compute`, such as {kind: exponential, mean: 1 s}; the slow ones are the stragglers"},
+		.help = "delay of a sampled client in addition to `compute`, which models stragglers, such as {kind: "
+				"exponential, mean: 1 s}"},
 	{PARAM(CHOICE, "answers.slow", struct fltrain, answers.slow), .choices = "by-chance|always",
 		.fallback = "by-chance", .when = "answers.time != none",
-		.help =
-			"by-chance: a client's time is drawn for each round; always: it is drawn once, so that the same clients are slow in every round"},
+		.help = "whether the same clients are slow in every round. by-chance: each client's delay is drawn anew for "
+				"each round; always: it is drawn once, so slow clients stay slow"},
 	{PARAM(CHOICE, "answers.liars", struct fltrain, answers.liars), .choices = "alike|in-time", .fallback = "alike",
 		.when = "answers.time != none or answers.dropout > 0",
-		.help =
-			"alike: attackers fail as other clients do; in-time: they never drop out, and take only the time `compute`"},
+		.help = "whether attackers drop out and straggle too. alike: they do, like the other clients; in-time: they "
+				"never drop out, and have no delay other than `compute`"},
 	CHOICE("data_for", data_for, "all|honest", "all",
-		"nodes among which `shards` distributes the rows. honest: each attacker gets a random sample of all rows instead"),
+		"which nodes share the training data. all: `shards` partitions the data among all nodes; honest: "
+		"only among the honest nodes, and each attacker gets a random sample of all the data"),
 	{PARAM(CHOICE, "weights", struct fltrain, weights), .choices = "equal|rows", .fallback = "equal",
 		.when = "the aggregator is a mean",
-		.help = "weight of a gradient in the mean. rows: the number of its node's rows, as in FedAvg"},
+		.help = "how gradients are weighted in the mean. equal: all have the same weight; rows: by their node's "
+				"number of training samples, as in FedAvg"},
 	INT("rounds", rounds, 1, 1e6, "200",
-		"number of rounds until the session ends; a larger `stop.items` raises the default; if it is stated, the defaults of `stop` do not end the run earlier"),
+		"number of training rounds. The default is raised to `stop.items` if that is larger. If you set this "
+		"key explicitly, the default limits of `stop` do not end the run earlier"),
 	{PARAM(INT, "quorum", struct fltrain, common.quorum), .flags = PARAM_AUTO | PARAM_N, RANGE(1, SIM_NODES_MAX),
 		.fallback = "auto",
-		.help =
-			"number of gradients that a round waits for, at most one of each member; auto: n - floor((n-1)/3) and the stake that the aggregator, scorer and reward rule need, or `quorum_share` of the "
-			"validators if given"},
+		.help = "number of gradients that a round waits for, counting at most one per node. auto: the fraction "
+				"`quorum_share` of the validators if that is set. Otherwise auto is n - floor((n-1)/3), and also "
+				"waits for enough stake if the aggregator, scorer or reward rule weights by stake"},
 	{PARAM(REAL, "quorum_share", struct fltrain, share.stated), .flags = PARAM_NONE, RANGE(0.01, 1), .fallback = "none",
 		.when = "quorum = auto", .facts = "has a quorum share",
-		.help = "quorum as a share of the validators or of the cohort, rounded up, such as 0.8"},
+		.help = "the quorum as a fraction of the validators, or of the cohort of sampled clients, such as 0.8. The "
+				"resulting number is rounded up"},
 	INT("patience", patience, 1, 1e9, "30",
-		"number of epochs of replicated time after which a round continues with the gradients it has"),
+		"timeout after which a round continues with the gradients that it has. It is given in epochs, which "
+		"are clock ticks of length `epoch`, and not passes over the data"),
 	{PARAM(INT, "staleness", struct fltrain, staleness), .flags = PARAM_AUTO, RANGE(0, 1e6), .fallback = "auto",
 		.when = "population = none",
-		.help =
-			"auto: a round waits for a quorum of gradients for the current model, and late gradients of up to 2 rounds' age join them. "
-			"A number: late gradients of up to this age also count towards the quorum, as in FedBuff, which needs a lower `rate` or `optimiser: sgd`; 0: they are refused"},
+		.help = "maximum age of a late gradient that is still used, in rounds. auto: gradients up to 2 rounds old "
+				"are included, but each round still waits for a quorum of fresh ones. With a number, late gradients "
+				"also count towards the quorum, as in FedBuff, which needs a lower `rate` or `optimiser: sgd`. 0: "
+				"late gradients are dropped"},
 	{PARAM(REAL, "stale_power", struct fltrain, stale_power), .max = 100, .fallback = "0", .when = "population = none",
-		.help =
-			"a gradient of age s is multiplied by (1 + s)^-stale_power before clipping, scorers, committees and the aggregator; 0.5 gives the weights of FedBuff"},
+		.help = "how strongly stale gradients are down-weighted. A gradient that is s rounds old is multiplied by (1 "
+				"+ s)^-stale_power, before clipping and all other defences. 0.5 gives the weights of FedBuff"},
 	INT("lookahead", lookahead, 0, 100, "2",
-		"number of future rounds whose messages a validator keeps if messages overtake each other, as under `none` or after a fork; it discards later ones. A higher value can need more memory after a crash"),
+		"number of future rounds for which a validator buffers messages that arrive early; messages for "
+		"later rounds are discarded. Messages can arrive early with the protocol `none` or after a fork. A "
+		"higher value may need more memory after a crash"),
 	EPOCH_PARAM(struct fltrain, epoch_ns),
 	CHOICE("optimiser", optimiser, "sgd|momentum|adam", "momentum",
-		"method that updates the model with the aggregate; `adam` needs a lower `rate`, such as 0.01"),
+		"optimiser that updates the model with the aggregated gradient; `adam` needs a lower `rate`, such as "
+		"0.01"),
 	{PARAM(REAL, "rate", struct fltrain, rate), .flags = PARAM_EXCLUDE_MIN, .max = 1e6, .fallback = "0.2",
 		.help = "learning rate; the default suits `sgd` and `momentum`, and `adam` needs about 0.01"},
 	CHOICE("schedule", schedule, "constant|steps|cosine|inverse-sqrt", "constant",
-		"factor of `rate` in round t, from 0. steps: `decay` for each of the `milestones` up to t; cosine: (1 + cos(pi t / `rounds`)) / 2; inverse-sqrt: 1 / sqrt(t + 1)"),
+		"learning rate schedule, as a factor that multiplies `rate` in round t = 0, 1, 2 and so on. steps: a "
+		"further factor of `decay` at each of the `milestones`; cosine: (1 + cos(pi t / `rounds`)) / 2; "
+		"inverse-sqrt: 1 / sqrt(t + 1)"),
 	{PARAM(NUMBERS, "milestones", struct fltrain, milestones), RANGE(0, 1e6), .flags = PARAM_NONE | PARAM_BEGINS,
 		.fallback = "none", .when = "schedule = steps",
-		.help = "rounds from which the rate is lower, such as [100, 150]"},
+		.help = "rounds at which the learning rate is multiplied by `decay`, such as [100, 150]"},
 	{PARAM(REAL, "decay", struct fltrain, decay), .flags = PARAM_EXCLUDE_MIN, .max = 1, .fallback = "0.1",
-		.when = "schedule = steps", .help = "factor of the rate at each milestone"},
+		.when = "schedule = steps",
+		.help = "factor by which the learning rate is multiplied at each of the `milestones`"},
 	{PARAM(REAL, "weight_decay", struct fltrain, weight_decay), .max = 1e6, .fallback = "0",
-		.help = "the optimiser adds this multiple of the model's weights to the aggregate"},
+		.help = "weight decay: the optimiser adds this multiple of the model's weights to the aggregated gradient"},
 	{PARAM(REAL, "clip", struct fltrain, clip), .flags = PARAM_NONE, .max = 1e30, .fallback = "none",
-		.help = "maximum Euclidean length of a gradient; longer ones are shortened"},
+		.help = "maximum Euclidean norm of a gradient; larger gradients are scaled down to this norm"},
 	{PARAM(BOOL, "reputation", struct fltrain, reputation), .fallback = "off",
-		.help =
-			"on: nodes earn a reputation by useful gradients; the plain mean is weighted by it, and other aggregators leave out nodes below 0.25"},
+		.help = "on: nodes gain reputation when their gradients help to lower the test loss. The plain mean then "
+				"weights gradients by reputation, and other aggregators exclude nodes whose reputation is below 0.25"},
 	{PARAM(PLUGIN, "committee", struct fltrain, committee), .registry = &committee_registry, .fallback = "none",
 		.facts = "has a committee",
-		.help =
-			"nodes that do not train in a round, but test each update on their own rows, and keep the best (`synod list committees`)"},
+		.help = "committee of nodes that validate updates instead of training. Its members test each update on their "
+				"own data, and only the best updates are aggregated (`synod list committees`)"},
 	INT("trusted_rows", trusted_rows, 1, 1e8, "100",
-		"number of training rows, drawn at random, that all validators know to be clean; `fltrust` and scripts can ask for their gradient, and scripts for their loss"),
+		"size of the clean root data set, a random sample of the training data that all validators trust. "
+		"The aggregator `fltrust` uses its gradient, and scripts can ask for its gradient or loss"),
 	INT("sessions", sessions, 1, SESSIONS_MAX, "1", "number of training sessions, each with its own model"),
 	{PARAM(NUMBERS, "plan.begins", struct fltrain, plan.begins), RANGE(0, 1e9), .flags = PARAM_NONE | PARAM_BEGINS,
-		.fallback = "none", .unit = "epochs", .help = "epoch in which each session begins; none: all begin at once"},
+		.fallback = "none", .unit = "epochs",
+		.help = "start time of each training session, in epochs (clock ticks of length `epoch`); none: all sessions "
+				"start at once"},
 	{PARAM(GROUPS, "plan.members", struct fltrain, plan.members), .flags = PARAM_NONE, .fallback = "none",
 		.facts = "has members for each session", .help = "validators that train in each session; none: all"},
 	{PARAM(REAL, "worker_momentum", struct fltrain, worker_momentum), .max = 0.9999, .fallback = "0",
-		.help = "momentum: weight of the old value in the running mean of gradients that each node sends"},
+		.help = "momentum at each node, which sends a moving average of its gradients. This is the weight of the "
+				"previous average, so 0 means no momentum"},
 	INT("local_steps", local_steps, 1, 4096, "1",
-		"number of local steps per round; each node sends the sum of its steps"),
+		"number of local training steps per round. Each node sends the sum of its steps as its gradient"),
 	{PARAM(INT, "minibatch", struct fltrain, work.minibatch), RANGE(0, 1e6), .fallback = "16",
-		.facts = "has the work of a training", .help = "rows drawn for each local step; 0: all rows of the node"},
+		.facts = "has the work of a training",
+		.help = "number of samples drawn for each local step; 0: all of the node's samples"},
 	CHOICE("compression", compression, "none|top-k|8-bit", "none",
-		"top-k: send only the largest values and add the rest to the next gradient; 8-bit: round each value to one of "
-		"255 levels"),
+		"compression of gradients. top-k: a node sends only the values of largest magnitude, and adds the "
+		"rest to its next gradient; 8-bit: each value is rounded to one of 255 levels"),
 	{PARAM(REAL, "top", struct fltrain, top), .flags = PARAM_EXCLUDE_MIN, .max = 1, .fallback = "0.1",
-		.when = "compression = top-k", .help = "share of the values that is sent"},
+		.when = "compression = top-k", .help = "fraction of a gradient's values that top-k compression keeps"},
 	{PARAM(DURATION, "compute", struct fltrain, compute_ns), .max = 1e18, .fallback = "0 s",
 		.each = offsetof(struct fltrain, computes), .below = "patience * epoch",
-		.help =
-			"time that a node needs for a gradient. An idle node begins when it has a newer model, and never abandons a gradient. "
-			"With `staleness: 0` and equal times, a node also computes its gradient again if a round has reached its quorum without it"},
+		.help = "time that a node needs to compute a gradient. A node starts as soon as it is idle and has a newer "
+				"model, and always finishes a gradient that it has started. With `staleness: 0` and the same time "
+				"for all nodes, a node also recomputes its gradient if a round reached its quorum without it"},
 	{PARAM(CHOICE, "server", struct fltrain, server), .choices = "replicated|plain", .fallback = "replicated",
 		.facts = "needs a single server if server = plain",
-		.help =
-			"replicated: each validator downloads all gradients from the blob store; plain: as in FedAvg, each client gets the model from one server, and sends it one gradient"},
+		.help = "how gradients and models are transferred. replicated: each validator downloads all gradients from "
+				"the blob store; plain: each client downloads the model from one server and uploads its gradient to "
+				"it, as in FedAvg"},
 	{PARAM(INT, "store.nodes", struct fltrain, store.nodes), RANGE(1, 1000), .fallback = "3",
 		.when = "server = replicated",
-		.help = "number of store nodes, which keep the gradients; the log contains only digests"},
+		.help =
+			"number of nodes in the blob store, which holds the gradients while the log contains only their hashes"},
 	{PARAM(INT, "store.copies", struct fltrain, store.copies), RANGE(1, 1000), .fallback = "2",
-		.when = "server = replicated", .help = "number of copies of each gradient"},
+		.when = "server = replicated", .help = "number of copies of each gradient in the blob store"},
 	{PARAM(BANDWIDTH, "store.bandwidth", struct fltrain, store.bandwidth_bps), .flags = PARAM_EXCLUDE_MIN,
 		.no_limit = {"unlimited", 0}, .fallback = "unlimited", .unit = "bit/s", .facts = "has its own bandwidth",
-		.help = "bandwidth of each store node, or of a plain server"},
+		.help = "bandwidth of each node of the blob store, or of the server with `server: plain`"},
 	{PARAM(REAL, "store.availability", struct fltrain, store.availability), RANGE(1e-6, 1), .fallback = "0.99",
 		.when = "server = replicated",
-		.help = "share of the time that each store node is available, in periods of 10 s"},
-	INT("stake", stake, 1, 1e18, "100", "stake with which each node registers, in units"),
+		.help = "fraction of the time for which each node of the blob store is available. A node is up or down for "
+				"10 s at a time"},
+	INT("stake", stake, 1, 1e18, "100",
+		"stake that each node deposits when it registers for training, in arbitrary units"),
 	INT("stake_min", stake_min, 1, 1e18, "100", "minimum stake; nodes with less cannot join"),
-	MOMENT("pause_at", pause_ns, PARAM_BEGINS, "time at which the owner pauses the session"),
-	MOMENT("resume_at", resume_ns, 0, "time at which the owner resumes the session"),
-	MOMENT("stop_at", stop_ns, PARAM_BEGINS, "time at which the owner ends the session"),
-	ASKING_PARAMS("time without an answer after which a gateway repeats its transaction"),
+	MOMENT("pause_at", pause_ns, PARAM_BEGINS, "time at which the training session is paused"),
+	MOMENT("resume_at", resume_ns, 0, "time at which the paused training session is resumed"),
+	MOMENT("stop_at", stop_ns, PARAM_BEGINS, "time at which the training session is ended"),
+	ASKING_PARAMS("time that a gateway waits for an answer before it retransmits its transaction"),
 	PARAM_END,
 };
 
@@ -517,8 +542,8 @@ static sim_time planned_wait(const void *settings)
 
 const struct app app_fltrain = {
 	.plugin = {PLUGIN("fltrain", params, struct fltrain),
-		.summary = "federated learning: nodes upload gradients to a blob store and submit the digests to the log; "
-				   "validators aggregate the gradients into the next model",
+		.summary = "federated learning: nodes upload their gradients to a blob store and submit the hashes to the log, "
+				   "and validators aggregate the gradients into the next model",
 		.facts = "offers trusted data, offers values to exchange, needs shared reports if sessions > 1, "
 				 "needs shared reports if compression != none, needs shared reports if reputation = on, "
 				 "needs shared reports if weights = rows, needs shared reports if clip > 0, "

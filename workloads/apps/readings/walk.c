@@ -72,23 +72,25 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 
 static const struct param params[] = {
 	{PARAM(DURATION, "every", struct walk, every_ns), RANGE(1e3, 9e15), .fallback = "1 s", .unit = "s",
-		.help = "time between two readings of the sources"},
-	{PARAM(REAL, "start", struct walk, start), RANGE(-1e100, 1e100), .fallback = "100", .help = "the first value"},
-	SIZE("sd", sd, "0.1", "standard deviation of the change in one second, without jumps"),
+		.help = "time between successive readings of the walk"},
+	{PARAM(REAL, "start", struct walk, start), RANGE(-1e100, 1e100), .fallback = "100",
+		.help = "initial value of the walk"},
+	SIZE("sd", sd, "0.1", "standard deviation of the walk's change over one second, excluding jumps"),
 	{PARAM(REAL, "drift", struct walk, drift), RANGE(-1e100, 1e100), .fallback = "0",
-		.help = "mean change in one second"},
+		.help = "mean change of the walk per second"},
 	{PARAM(RATE, "jumps", struct walk, jump_rate), .max = 1e9, .fallback = "0 /s", .unit = "1/s",
 		.help = "mean number of jumps per second"},
 	{PARAM(REAL, "jump_sd", struct walk, jump_sd), .max = 1e100, .fallback = "1", .when = "jumps > 0",
 		.help = "standard deviation of a jump"},
-	SIZE("noise", noise, "0", "standard deviation of each source's own error"),
-	SIZE("shared_noise", shared_noise, "0", "standard deviation of the error that all sources share in a reading"),
+	SIZE("noise", noise, "0", "standard deviation of each source's independent measurement error"),
+	SIZE("shared_noise", shared_noise, "0",
+		"standard deviation of a measurement error that is common to all sources in a reading"),
 	PARAM_END,
 };
 
 const struct plugin data_walk = {
 	PLUGIN("walk", params, struct walk),
-	.summary = "a random walk with drift and jumps, which each validator reads with errors",
+	.summary = "a random walk with drift and jumps, which each validator observes with noise",
 	.facts = "generates its data",
 	.finish = finish,
 };

@@ -7,19 +7,20 @@
 
 static const struct param params[] = {
 	{PARAM(INT, "keys", struct txn_settings, keys), RANGE(1, 1e6), .fallback = "8",
-		.help = "number of lists in use at a time, which all clients read and append to"},
+		.help = "number of lists (keys) that are in use at any time. All clients read them and append to them"},
 	{PARAM(INT, "length", struct txn_settings, length), RANGE(1, TXN_OPS_MAX), .fallback = "4",
-		.help = "maximum number of operations in a transaction; the number is uniform from 1 to this maximum"},
+		.help = "maximum number of operations in a transaction. Each transaction's length is drawn uniformly from 1 "
+				"to this value"},
 	{PARAM(REAL, "reads", struct txn_settings, reads), .max = 1, .fallback = "0.5",
-		.help = "share of operations that read; the others append"},
+		.help = "fraction of operations that read a list; the others append to one"},
 	{PARAM(INT, "appends", struct txn_settings, appends), RANGE(1, 1e4), .fallback = "32",
-		.help = "maximum length of a list, after which a new one replaces it"},
+		.help = "maximum length of a list. A full list is retired, and a new one takes its place"},
 	{PARAM(CHOICE, "isolation", struct txn_settings, isolation), .choices = "serializable|snapshot|read-committed",
 		.fallback = "serializable",
-		.help = "serializable: a transaction is one command; snapshot: one command reads and a second one appends, "
-				"which aborts if one of the transaction's lists has changed; read-committed: as snapshot, but the "
-				"second command never aborts"},
-	CLIENT_PARAMS(NULL, "share of the operations on one common list; the others use any list"),
+		.help = "isolation level. serializable: each transaction executes as a single command; snapshot: a first "
+				"command reads and a second one appends, but aborts if one of the transaction's lists has changed in "
+				"between; read-committed: like snapshot, but the second command never aborts"},
+	CLIENT_PARAMS(NULL, "fraction of operations that access one common (hot) list; the others access any list"),
 	PARAM_END,
 };
 
@@ -192,7 +193,9 @@ static const char *const rejects[] = {[TXN_COUNTED] = "", [TXN_ABORTED] = "abort
 
 const struct app app_transactions = {
 	.plugin = {PLUGIN("transactions", params, struct txn_settings),
-		.summary = "transactions that read and append to several lists", .facts = "takes further requests"},
+		.summary =
+			"database transactions that read and append to several lists, and are checked for isolation anomalies",
+		.facts = "takes further requests"},
 	.value_unit = "",
 	.commands = commands,
 	.rejects = rejects,

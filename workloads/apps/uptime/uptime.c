@@ -230,39 +230,43 @@ static const struct param params[] = {
 		.help = "number of websites; an item is one check of a website"},
 	DURATION("interval", interval_ns, NULL, "10 s", NULL,
 		"interval between checks of a website by all registered validators"),
-	DURATION("up", up_ns, "off", "1 h", "data = none", "mean time that a website is up; exponential; off: always up"),
-	DURATION("down", down_ns, NULL, "60 s", "data = none", "mean time that a website is down; exponential"),
+	DURATION("up", up_ns, "off", "1 h", "data = none",
+		"mean time for which a website stays up (exponentially distributed); off: it is always up"),
+	DURATION("down", down_ns, NULL, "60 s", "data = none",
+		"mean time for which a website stays down (exponentially distributed)"),
 	{PARAM(NAMES, "profiles", struct uptime, profiles), .words = profile_word, .fallback = "[good, ok, noisy]",
 		.when = "data = none",
-		.help = "latency classes of the validators, in turn: good N(220, 60), ok N(600, 150), noisy N(2500, 700) ms, "
-				"as in DecenTrack's experiment_pow_vs_ml.py"},
+		.help = "latencies that the validators measure, as a list of profiles that are assigned to them round-robin. "
+				"The profiles are normal distributions: good is N(220, 60), ok is N(600, 150) and noisy is N(2500, "
+				"700), in ms, as in DecenTrack's experiment_pow_vs_ml.py"},
 	{PARAM(NAMES, "regions", struct uptime, regions), .flags = PARAM_NONE, .fallback = "none", .when = "data = none",
 		.facts = "has regions",
-		.help = "regions of the websites, in turn, out of network.latency.place; a validator then measures the round "
-				"trip to the website, and `profiles` have no effect"},
+		.help = "regions that host the websites, assigned round-robin. Choose them from network.latency.place. Each "
+				"validator then measures its round-trip time to the website, and `profiles` has no effect"},
 	{PARAM(REAL, "wrong_status", struct uptime, wrong_status), .max = 1, .fallback = "0.01", .when = "data = none",
 		.help = "probability that a validator observes the wrong status"},
 	{PARAM(BOOL, "weighted", struct uptime, weighted), .fallback = "on",
-		.help =
-			"on: the payment for a check is shared in proportion to the scores of the accepted ticks; off: equally"},
+		.help = "how the payment for a check is divided among the accepted status reports (ticks). on: in proportion "
+				"to their scores; off: equally"},
 	{PARAM(AMOUNT, "price", struct uptime, price), .max = 1e18, .fallback = "0.0001 ether", .unit = "ether",
-		.help = "price that a website pays for each accepted tick that agrees with the decision"},
+		.help = "price that a website pays for each accepted status report (tick) that agrees with the decision"},
 	{PARAM(AMOUNT, "fund", struct uptime, fund), .max = 1e18, .fallback = "1 ether", .unit = "ether",
-		.help = "amount that an owner deposits when it creates a website, and at each `top_up`"},
+		.help = "amount that a website's owner deposits to pay for checks, at the start and at each `top_up`"},
 	{PARAM(BOOL, "top_up", struct uptime, top_up), .fallback = "off",
-		.help = "on: owners deposit again when a website's funds do not cover ten more checks"},
+		.help =
+			"on: a website's owner makes another deposit whenever the remaining funds do not cover ten more checks"},
 	{PARAM(DURATION, "lifetime", struct uptime, lifetime_ns), .flags = PARAM_BEGINS, .no_limit = {"off", SIM_NEVER},
 		RANGE((double)SIM_MS, (double)SIM_NEVER), .fallback = "off",
 		.help = "age at which an owner deletes a website and creates it again; off: never"},
 	DURATION("claim", claim_ns, "off", "60 s", NULL, "interval at which validators claim their rewards; off: never"),
 	{PARAM(INT, "batch", struct uptime, batch), RANGE(1, BATCH_MAX), .fallback = "1",
-		.help =
-			"maximum number of ticks that a validator reports in one transaction; all belong to the same `interval`"},
+		.help = "maximum number of status reports (ticks) that a validator sends in one transaction. Only reports "
+				"from the same `interval` are sent together"},
 	{PARAM(TABLE, "data", struct uptime, data),
 		.columns = "website/site/url/domain/host (website)|validator/node/replica/observer (validator)|"
 				   "time/timestamp/date (s, date)|status/state (up)|latency/responsetime (ms, unknown)",
-		.help = "a CSV file of ticks to replay, with columns website, validator, time (s), status (1: up) and "
-				"latency (ms); a website's ticks within one `interval` form a check"},
+		.help = "a CSV file of status reports (ticks) to replay, with the columns website, validator, time (s), "
+				"status (1 for up) and latency (ms). All reports on a website within one `interval` form one check"},
 	ITEM_RULE_PARAMS,
 	PARAM_END,
 };

@@ -71,7 +71,9 @@ void epochs_happen(struct outside *outside, const struct epoch_gateways *gateway
 #define EPOCH_PARAM(settings_, member_) \
 	{ \
 		PARAM(DURATION, "epoch", settings_, member_), RANGE((double)SIM_MS, (double)SIM_NEVER / 2), \
-			.fallback = "1 s", .unit = "s", .help = "length of an epoch, in the time that all validators agree on" \
+			.fallback = "1 s", .unit = "s", \
+			.help = "length of an epoch, which is one tick of the clock that validators advance through the " \
+					"replicated log" \
 	}
 
 #pragma GCC visibility pop
