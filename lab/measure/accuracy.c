@@ -50,21 +50,26 @@ KPI_IS(rmse, sqrt(mean_of(run->lab, squared)))
 KPI_IS(corruption_rate, mean_of(run->lab, is_corrupted))
 
 const struct kpi_table accuracy_kpis = {
-	.kpis = (const struct
-		kpi[]){{KPI(VALUE, "mae", "mean absolute error", mae), .importance = KPI_OUTCOME, .unit = UNIT_OF_VALUES,
-				   .shown = {.heading = "mae", .decimals = 4},
-				   .help =
-					   "mean absolute error of the decided values; a vector counts as the mean of its numbers, unlike in `row_mae`"},
-		{KPI(VALUE, "rmse", "root mean square error", rmse), .repeats = KPI_REDUNDANT, .unit = UNIT_OF_VALUES,
-			.help =
-				"root mean squared error of the decided values; a vector counts as the mean of its numbers, unlike in `row_rmse`"},
-		{KPI(SHARE, "corruption_rate", "corrupted decisions", corruption_rate), .importance = KPI_OUTCOME,
-			.share_of = "decided", .shown = {.heading = "corrupted", .decimals = 4},
-			.help =
-				"share of decisions with abs(value - truth) > tolerance * abs(truth). The error must also exceed `max_error` in "
-				"`readings`, and three standard deviations of a validator's noise in `vector`. A vector is judged by "
-				"the mean of its numbers, in which their errors can cancel"},
-		{0}},
+	.kpis =
+		(const struct kpi[]){
+			{KPI(VALUE, "mae", "mean absolute error", mae), .importance = KPI_OUTCOME, .unit = UNIT_OF_VALUES,
+				.shown = {.heading = "mae", .decimals = 4},
+				.help =
+					"mean absolute error of the decisions, compared with the true values. A vector is first reduced to "
+					"the mean of its components, so errors in different components can cancel; use `row_mae` to measure "
+					"each component"},
+			{KPI(VALUE, "rmse", "root mean square error", rmse), .repeats = KPI_REDUNDANT, .unit = UNIT_OF_VALUES,
+				.help =
+					"root mean squared error of the decisions, compared with the true values. A vector is first reduced "
+					"to the mean of its components; use `row_rmse` to measure each component"},
+			{KPI(SHARE, "corruption_rate", "corrupted decisions", corruption_rate), .importance = KPI_OUTCOME,
+				.share_of = "decided", .shown = {.heading = "corrupted", .decimals = 4},
+				.help =
+					"fraction of decisions too far from the true value, that is, abs(value - truth) > tolerance * "
+					"abs(truth). In the `readings` workload the error must also exceed `max_error`, and in the `vector` "
+					"workload it must also exceed three standard deviations of a validator's noise. A vector is judged "
+					"by the mean of its components, so errors in different components can cancel"},
+			{0}},
 	.view = VIEW_CLIENTS,
 };
 
@@ -114,29 +119,38 @@ static double worst_unbounded(const struct measured *run)
 KPI_IS(corruption_rate_worst, mean_worst(run->lab, true))
 
 const struct kpi_table worst_kpis = {
-	.kpis =
-		(const struct kpi[]){
-			{KPI(VALUE, "mae_worst", "mean worst error", mae_worst), .importance = KPI_OUTCOME, .since = RELEASE(0, 9),
-				.unit = UNIT_OF_VALUES, .shown = {.heading = "mae_worst", .decimals = 4}, .shown_with = "worst_exact",
-				.help =
-					"with `kpi.worst`: mean over the decided items of the largest error that the attackers could have caused with any values; infinite if one is unbounded. Unless `worst_exact` is 1, the error is at least this"},
-			{KPI(SHARE, "corruption_rate_worst", "corruptible decisions", corruption_rate_worst),
-				.importance = KPI_OUTCOME, .since = RELEASE(0, 9), .share_of = "decided",
-				.shown = {.heading = "corruptible", .decimals = 4}, .shown_with = "worst_exact",
-				.help =
-					"with `kpi.worst`: share of the decisions that the attackers could have corrupted, as in `corruption_rate`. Unless `worst_exact` is 1, the share is at least this"},
-			{KPI(SHARE, "worst_exact", "runs with exact worst errors", worst_exact), .since = RELEASE(0, 9),
-				.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
-				.help = "with `kpi.worst`: 1 if the run's worst errors are exact; 0 if a search has found them or some report did not count, so that attackers may cause more"},
-			{KPI(SHARE, "worst_unbounded", "runs with an unbounded error", worst_unbounded), .since = RELEASE(0, 9),
-				.share_of = SHARE_OF_RUNS,
-				.help = "with `kpi.worst`: 1 if attackers could have made some error arbitrarily large, so that `mae_worst` is infinite (`null` in JSON); otherwise 0"},
-			{KPI(SHARE, "worst_partial", "runs whose worst case lacks reports", worst_partial), .since = RELEASE(1, 0),
-				.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
-				.help = "with `kpi.worst`: 1 if an item closed without a report that was sent, or that an attacker could have sent; otherwise 0"},
-			{KPI(SHARE, "worst_history", "runs whose worst case has a history", worst_history), .since = RELEASE(1, 0),
-				.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
-				.help = "with `kpi.worst`: 1 if the scorer or the aggregator has a memory, so that the worst errors hold only for the history of this run; otherwise 0"},
-			{0}},
+	.kpis = (const struct kpi
+			[]){{KPI(VALUE, "mae_worst", "mean worst error", mae_worst), .importance = KPI_OUTCOME,
+					.since = RELEASE(0, 9), .unit = UNIT_OF_VALUES, .shown = {.heading = "mae_worst", .decimals = 4},
+					.shown_with = "worst_exact",
+					.help =
+						"mean worst-case error: for each decided item, the largest error that the attackers could have "
+						"caused with any values. It is infinite if any such error is unbounded, and only a lower bound "
+						"unless `worst_exact` is 1. Needs `kpi.worst`"},
+		{KPI(SHARE, "corruption_rate_worst", "corruptible decisions", corruption_rate_worst), .importance = KPI_OUTCOME,
+			.since = RELEASE(0, 9), .share_of = "decided", .shown = {.heading = "corruptible", .decimals = 4},
+			.shown_with = "worst_exact",
+			.help = "fraction of decisions that attackers could have corrupted, as defined by `corruption_rate`. It is "
+					"only a lower bound unless `worst_exact` is 1. Needs `kpi.worst`"},
+		{KPI(SHARE, "worst_exact", "runs with exact worst errors", worst_exact), .since = RELEASE(0, 9),
+			.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
+			.help =
+				"1 if the run's worst-case errors are exact, and 0 if they are only lower bounds, because they were "
+				"found by a search or an item closed without some report. Needs `kpi.worst`"},
+		{KPI(SHARE, "worst_unbounded", "runs with an unbounded error", worst_unbounded), .since = RELEASE(0, 9),
+			.share_of = SHARE_OF_RUNS,
+			.help = "1 if attackers could have caused an unbounded error, so that `mae_worst` is infinite (`null` in "
+					"JSON), and 0 otherwise. Needs `kpi.worst`"},
+		{KPI(SHARE, "worst_partial", "runs whose worst case lacks reports", worst_partial), .since = RELEASE(1, 0),
+			.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
+			.help =
+				"1 if the worst-case analysis missed some reports, because an item closed without a report that was "
+				"sent or that an attacker could have sent, and 0 otherwise. Needs `kpi.worst`"},
+		{KPI(SHARE, "worst_history", "runs whose worst case has a history", worst_history), .since = RELEASE(1, 0),
+			.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
+			.help = "1 if the worst-case errors depend on the run's history, because the scorer or the aggregator "
+					"remembers earlier items, and 0 otherwise. Another history could allow other errors. Needs "
+					"`kpi.worst`"},
+		{0}},
 	.view = VIEW_CLIENTS,
 };

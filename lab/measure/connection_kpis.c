@@ -9,7 +9,9 @@ const struct kpi_table connection_kpis = {
 		(const struct kpi[]){
 			{KPI(SHARE, "connection_busy", "use of a connection's window", connection_busy),
 				.traits = KPI_OF_SYSTEM | KPI_UTILISATION, .since = RELEASE(0, 3),
-				.help = "mean share of `network.transport.window` that was under way on the busiest connection"},
+				.help =
+					"utilisation of the busiest connection: the mean fraction of its `network.transport.window` that was "
+					"filled by data in flight"},
 			{0}},
 	.view = VIEW_RUN,
 };

@@ -24,21 +24,24 @@ const struct kpi_table agreement_kpis = {
 			{KPI(TIME, "commit_mean_s", "mean time until n-f validators commit", commit_mean), .repeats = KPI_REDUNDANT,
 				.shown = {.heading = "commit ms", .scale = 1e3, .decimals = 3},
 				.help =
-					"mean time from the sending of a proposal until n-f validators have committed it, or all live "
-					"ones if they are fewer but enough for progress; a commit after the last answer counts only if it is the first"},
+					"mean time from a proposal until n-f validators have committed it. If fewer are running, but enough "
+					"to make progress, the time ends when all of those have committed. Commits after the run's last "
+					"answer are ignored, unless there is no earlier commit"},
 			{KPI(TIME, "commit_p50_s", "median time until n-f validators commit", commit_p50), .repeats = KPI_REDUNDANT,
-				.help = "median of the time to commit (see `commit_mean_s`)"},
+				.help = "median time from a proposal to its commit, measured as for `commit_mean_s`"},
 			{KPI(TIME, "commit_p99_s", "time until n-f commit, 99th percentile", commit_p99), .repeats = KPI_REDUNDANT,
-				.help = "99 % quantile of the time to commit (see `commit_mean_s`)"},
+				.help = "99th percentile of the time from a proposal to its commit, measured as for `commit_mean_s`"},
 			{KPI(TIME, "proposer_commit_mean_s", "proposer's mean time to commit", proposer_commit_mean),
 				.repeats = KPI_REDUNDANT,
 				.help = "mean time from the sending of a proposal until the proposer itself has committed it"},
 			{KPI(COUNT, "instances", "instances", instances), .repeats = KPI_REDUNDANT, .covers = COVERS_ALL,
-				.neither_is_better = true, .help = "instances that at least one validator has committed"},
+				.neither_is_better = true,
+				.help = "number of consensus instances (log positions) that at least one validator has committed"},
 			{KPI(TIME, "block_time_mean_s", "mean time between blocks", block_time_mean), .repeats = KPI_REDUNDANT,
 				.since = RELEASE(0, 3),
-				.help = "mean time between the proposals of consecutive committed instances, over the whole run; it "
-						"includes failed views and the time in which leaders wait for requests"},
+				.help =
+					"mean time between blocks, measured between the proposals of consecutive committed instances over "
+					"the whole run. It includes failed views, and time in which leaders wait for requests"},
 			{0}},
 	.view = VIEW_HONEST,
 };
@@ -63,14 +66,15 @@ const struct kpi_table leader_kpis = {
 									 .help =
 										 "number of times that a leader was replaced; planned rotation does not count"},
 		{KPI(COUNT, "elections", "elections", elections), .covers = COVERS_ALL,
-			.help = "terms with at least one candidate"},
+			.help = "number of elections, that is, of terms with at least one candidate"},
 		{KPI(COUNT, "split_votes", "split votes", split_votes), .covers = COVERS_ALL,
-			.help = "elections that ended without a leader"},
+			.help = "number of elections that ended without a leader"},
 		{KPI(TIME, "election_mean_s", "mean time to elect", election_mean), .covers = COVERS_EVENTS,
 			.event = &(const struct kpi_event){missing_elections, .name = "the end of an election"},
 			.help =
-				"mean time from a leader's failure (or time 0 without an initial leader) until another one replaces "
-				"it; planned rotation does not count"},
+				"mean time to replace a failed leader, measured from the failure until a new leader takes over. If a "
+				"run starts without a leader, the first election is measured from time 0. Planned rotation is not "
+				"counted"},
 		{0}},
 	.view = VIEW_RUN,
 };
@@ -82,19 +86,19 @@ KPI_IS(reorganisation_depth_max, run->lab->watch->depth_max)
 KPI_IS(reversed, real_count(run->lab, run->lab->watch->n_reversed))
 
 const struct kpi_table finality_kpis = {
-	.kpis =
-		(const struct kpi[]){
-			{KPI(COUNT, "reorganisations", "reorganisations", reorganisations), .covers = COVERS_ALL,
-				.shown = {.heading = "reorg", .decimals = 1, .not_zero = true},
-				.help = "number of times that a validator reverted instances that it had treated as final"},
-			{KPI(COUNT, "reorganisation_depth_max", "deepest reorganisation", reorganisation_depth_max),
-				.covers = COVERS_ALL, .unit = "instances",
-				.help = "largest number of instances that a validator reverted at once"},
-			{KPI(COUNT, "reversed", "answers reversed", reversed), .covers = COVERS_ALL,
-				.shown = {.heading = "reversed", .decimals = 1, .not_zero = true},
-				.help = "transactions that the client's validator reverted after the client or gateway had accepted "
-						"the answer; most are executed again in another instance"},
-			{0}},
+	.kpis = (const struct kpi
+			[]){{KPI(COUNT, "reorganisations", "reorganisations", reorganisations), .covers = COVERS_ALL,
+					.shown = {.heading = "reorg", .decimals = 1, .not_zero = true},
+					.help = "number of times that a validator reverted instances that it had treated as final"},
+		{KPI(COUNT, "reorganisation_depth_max", "deepest reorganisation", reorganisation_depth_max),
+			.covers = COVERS_ALL, .unit = "instances",
+			.help = "largest number of instances that a validator reverted at once"},
+		{KPI(COUNT, "reversed", "answers reversed", reversed), .covers = COVERS_ALL,
+			.shown = {.heading = "reversed", .decimals = 1, .not_zero = true},
+			.help =
+				"number of transactions reverted after being answered: the client or gateway had accepted the "
+				"answer, and its validator then undid the transaction. Most are executed again in another instance"},
+		{0}},
 	.view = VIEW_HONEST,
 };
 
@@ -148,9 +152,10 @@ const struct kpi_table divergence_kpis = {
 		(const struct kpi[]){
 			{KPI(SHARE, "divergence", "diverging items", divergence), .share_of = "items",
 				.shown = {.heading = "diverged", .decimals = 4, .not_zero = true, .not_exchanged = true},
-				.help = "share of items (with `requests`: of log positions) that two honest replicas decided "
-						"differently; a "
-						"replica that lags behind does not count"},
+				.help =
+					"fraction of items on which honest replicas disagree, because two of them reached different "
+					"decisions. With the `requests` workload, it is the fraction of log positions. A replica that is "
+					"merely lagging behind is not counted as disagreeing"},
 			{0}},
 	.view = VIEW_HONEST,
 };
@@ -160,15 +165,16 @@ static const struct kpi_event a_violation = {
 
 const struct kpi_table safety_kpis = {
 	.kpis = (const struct kpi[]){{KPI(COUNT, "safety_violations", "safety violations", safety_violations),
-									 .covers = COVERS_ALL, .help = "violations of invariants"},
+									 .covers = COVERS_ALL, .help = "number of violations of safety invariants"},
 		{KPI(TIME, "first_violation_s", "first violation", first_violation), .covers = COVERS_ALL,
-			.traits = KPI_UNTIL_HARM, .event = &a_violation, .help = "time of the first violation"},
+			.traits = KPI_UNTIL_HARM, .event = &a_violation,
+			.help = "time of the first violation of a safety invariant"},
 		{KPI(VALUE, "validators_behind", "validators left behind", validators_behind), .traits = KPI_OF_SYSTEM,
 			.since = RELEASE(0, 4), .unit = "nodes",
-			.help =
-				"honest validators that are up and connected, but do not execute what others have executed, not even "
-				"after 21 further requests, and have stopped advancing; a validator that is only too slow gets the note "
-				"`far-behind` instead; no value if the run has not completed, or if `totality` cannot be judged"},
+			.help = "number of honest validators that are stuck behind the others, although they are running and "
+					"connected. They have stopped advancing, and do not catch up even after 21 further requests. A "
+					"validator that is merely slow is reported by the note `far-behind` instead. Undefined if the run "
+					"did not complete, or if the invariant `totality` cannot be checked"},
 		{0}},
 	.view = VIEW_HONEST,
 };

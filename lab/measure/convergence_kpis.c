@@ -374,29 +374,29 @@ static const struct kpi kpis[] = {
 	{KPI(SHARE, "changed_rate", "answers that changed later", changed_rate), .since = RELEASE(0, 8),
 		.importance = KPI_OUTCOME, .traits = KPI_OF_SYSTEM, .view = VIEW_CLIENTS,
 		.shown = {.heading = "changed", .decimals = 4},
-		.help =
-			"share of the accepted answers or decisions whose value at the end of the run is another one, or which "
-			"no validator that is up knows, for the items after `warmup`; the value is that of the validator that answered, or else of the next one that is up and has "
-			"it. For `requests` it is the position in the log, for `kv` the key's version and value, for `ledger` the "
-			"balance, and for a vector its summary. 0 for a safe run of a protocol with certain finality; no value "
-			"for other protocols"},
+		.help = "fraction of answers that later changed or were lost, excluding the `warmup`. Each accepted answer "
+				"is compared with the final state of the validator that gave it or, if that one is down or does not "
+				"have it, of the next running validator that does. The compared value is the log position for "
+				"`requests`, the key's version and value for `kv`, the balance for `ledger`, and the mean of the "
+				"components for a vector. It is 0 for a safe run of a protocol with deterministic finality, and "
+				"undefined for other protocols that are not eventually consistent"},
 	{KPI(TIME, "convergence_s", "time to converge", convergence), .since = RELEASE(0, 8), .covers = COVERS_EVENTS,
 		.event = &agreement, .traits = KPI_OF_OUTAGES, .importance = KPI_SERVICE,
 		.shown = {.heading = "converged ms", .scale = 1e3, .decimals = 1}, .shown_with = "fault_end_s",
-		.help =
-			"time from a fault's end until all honest validators that are up have executed the same of the "
-			"transactions from before that end; the longest such time of the run. If a partition or cut was still in force and ends before the agreement, the "
-			"time counts from its end. Only for `eventual`, and for protocols with certain finality in the same sweep"},
+		.help = "longest time that replicas took to converge after a fault. It lasts from the end of the fault until "
+				"all honest, running validators have executed the same set of earlier transactions. If another "
+				"partition or cut ends in the meantime, the time is measured from its end. Only for the protocol "
+				"`eventual`, and for protocols with deterministic finality in the same sweep"},
 	{KPI(SHARE, "weaker_guarantee", "runs with a weaker guarantee", weaker_guarantee), .since = RELEASE(0, 8),
 		.share_of = SHARE_OF_RUNS, .covers = COVERS_ALL, .view = VIEW_CLIENTS,
-		.help = "1 if the first answers break an invariant of the workload that `eventual` does not promise, such as "
-				"`linearizability`; 0 if its checker accepts them"},
+		.help = "1 if clients saw a consistency anomaly that the protocol `eventual` permits, such as a violation of "
+				"`linearizability`; 0 if their answers passed the workload's check"},
 	{KPI(VALUE, "change_mean", "mean change of a decision", change_mean), .since = RELEASE(0, 9),
 		.unit = UNIT_OF_VALUES, .traits = KPI_OF_SYSTEM, .view = VIEW_CLIENTS,
 		.shown = {.heading = "changed by", .decimals = 4, .not_zero = true},
-		.help = "mean absolute difference between a decision that was accepted and its value at the end of the run, as "
-				"in `changed_rate`; an unchanged decision counts as 0, and a lost one is left out. Only for "
-				"predictions of numbers; a vector is judged by its summary"},
+		.help = "mean amount by which decisions changed after they were accepted, compared with their final values "
+				"as in `changed_rate`. An unchanged decision contributes 0, and a lost one is left out. Only for "
+				"numeric predictions; a vector is reduced to the mean of its components"},
 	{0},
 };
 

@@ -16,14 +16,17 @@ const struct kpi_table rarity_kpis = {
 		(const struct kpi[]){
 			{KPI(VALUE, "rare_probability", "probability of the rare event", probability), .covers = COVERS_ALL,
 				.importance = KPI_OUTCOME, .unit = "probability", .shown = {.heading = "rare", .decimals = -3},
-				.help = "probability of `rare.event` in a run of the scenario, estimated without bias by multilevel "
-						"splitting; average it over replications"},
+				.help =
+					"estimated probability of the event `rare.event` in a run. The estimate uses multilevel splitting "
+					"and is unbiased, so average it over the replications"},
 			{KPI(COUNT, "rare_runs", "runs simulated for the rare event", runs), .covers = COVERS_ALL,
 				.neither_is_better = true, .help = "number of runs simulated to estimate `rare_probability`"},
 			{KPI(SHARE, "rare_reached", "progress towards the rare event", reached), .covers = COVERS_ALL,
 				.neither_is_better = true,
-				.help = "least progress towards `rare.event` among the runs of the estimate's last step, from 0 to 1; "
-						"below 1, the event never happened: raise `rare.runs` or choose a more likely event"},
+				.help =
+					"how close the simulation came to the rare event (`rare.event`), from 0 to 1. This is the lowest "
+					"progress among the runs in the last stage of multilevel splitting. A value below 1 means that the "
+					"event never happened, so raise `rare.runs` or choose a more likely event"},
 			{0}},
 	.view = VIEW_RUN,
 };

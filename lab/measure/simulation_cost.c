@@ -13,12 +13,14 @@ static double proposals_refused(const struct measured *run)
 
 const struct kpi_table work_kpis = {
 	.kpis = (const struct kpi[]){{KPI(COUNT, "events", "events", events), .repeats = KPI_REDUNDANT,
-									 .covers = COVERS_ALL, .neither_is_better = true, .help = "events executed"},
+									 .covers = COVERS_ALL, .neither_is_better = true,
+									 .help = "number of events that the simulator executed"},
 		{KPI(TIME, "simulated_s", "simulated time", simulated), .repeats = KPI_REDUNDANT, .covers = COVERS_ALL,
-			.neither_is_better = true, .help = "simulated time at the end"},
+			.neither_is_better = true, .help = "simulated time at the end of the run"},
 		{KPI(SHARE, "proposals_refused", "proposals refused", proposals_refused), .traits = KPI_OF_SYSTEM,
-			.help = "with `validation`: share of proposed values that found no quorum, because too many validators "
-					"refused them"},
+			.help =
+				"fraction of proposed values that were voted down: so many validators refused the value that it got "
+				"no quorum. Only with `validation`"},
 		{0}},
 	.view = VIEW_RUN,
 };

@@ -64,10 +64,12 @@ static double blocks_lost(const struct measured *run)
 const struct kpi chained_kpis[] = {
 	{KPI(COUNT, "blocks_lost", "blocks lost", blocks_lost), .covers = COVERS_ALL,
 		.shown = {.heading = "blocks lost", .decimals = 1, .not_zero = true},
-		.help = "non-empty blocks that had a quorum of votes but were left out of the chain (tail forks)"},
+		.help = "number of blocks lost to tail forks, that is, non-empty blocks that had a quorum of votes but were "
+				"left out of the chain"},
 	{KPI(COUNT, "views_given_up", "views given up", views_given_up), .covers = COVERS_ALL,
 		.shown = {.heading = "views given up", .decimals = 1, .not_zero = true},
-		.help = "number of views that every validator of some quorum has given up after a timeout"},
+		.help =
+			"number of views that timed out, which means that a quorum of validators left the view after a timeout"},
 	{0}};
 
 const struct kpi_table chained_kpi_tables[] = {{.kpis = chained_kpis, .view = VIEW_RUN}, {0}};

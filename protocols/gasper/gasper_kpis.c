@@ -155,17 +155,18 @@ const struct kpi_table gasper_kpis[] = {
 		.kpis = (const struct kpi[]){NAKAMOTO_KPI_STALE_RATE,
 			{KPI(SHARE, "honest_stale_rate", "honest blocks left out", honest_stale_rate), .traits = KPI_OF_SYSTEM,
 				.shown = {.heading = "left out", .decimals = 4, .not_zero = true},
-				.help = "share of honest validators' blocks that are not in the final chain"},
+				.help = "fraction of honest blocks that are not in the final chain"},
 			{KPI(TIME, "justification_mean_s", "mean time to justification", justification_mean),
 				.covers = COVERS_EVENTS,
 				.event = &(const struct kpi_event){unjustified, .name = "the justification of an overdue epoch"},
-				.help = "mean time from an epoch's beginning until an honest validator knows that its checkpoint or "
-						"a later one is justified"},
+				.help =
+					"mean time to justify a checkpoint, measured from the start of an epoch until an honest validator "
+					"knows that this epoch's checkpoint, or a later one, is justified"},
 			{KPI(TIME, "finality_mean_s", "mean time to finality", finality_mean), .covers = COVERS_EVENTS,
 				.event = &(const struct kpi_event){unfinalized, .name = "the finality of an overdue epoch"},
 				.help =
-					"mean time from an epoch's beginning until an honest validator knows that its checkpoint is final; "
-					"epochs that are not final at the end of the run do not count"},
+					"mean time to finality, measured from the start of an epoch until an honest validator knows that "
+					"this epoch's checkpoint is final. Epochs that are not final at the end of the run are left out"},
 			{KPI(COUNT, "finalized_epoch", "last final epoch", finalized_epoch), .covers = COVERS_ALL,
 				.more_is_better = true, .shown = {.heading = "final", .decimals = 0},
 				.help = "latest epoch whose checkpoint an honest validator considers final"},
@@ -176,41 +177,50 @@ const struct kpi_table gasper_kpis[] = {
 			{KPI(SHARE, "vote_participation", "participation", participation), .traits = KPI_OF_SYSTEM,
 				.view = VIEW_RUN, .more_is_better = true,
 				.shown = {.heading = "votes", .decimals = 4, .not_zero = true},
-				.help =
-					"with `keys`: share of the votes due before the last block that the longest chain counts for its checkpoints"},
+				.help = "participation rate of attestations: the fraction that the longest chain counts towards its "
+						"checkpoints, out of those due before its last block. Only with Gasper's parameter `keys`"},
 			{KPI(TIME, "block_delay_p50_s", "median delay of blocks", block_delay_p50),
-				.help = "with `keys`: median time from the publication of a block until another node has it"},
+				.help =
+					"median propagation delay of a block, from its publication until another node has it. Only with "
+					"Gasper's parameter `keys`"},
 			{KPI(TIME, "block_delay_p95_s", "95th percentile of the delay of blocks", block_delay_p95),
 				.shown = {.heading = "block p95 s", .decimals = 3, .not_zero = true},
 				.help =
-					"with `keys`: 95th percentile of the time from the publication of a block until another node has it"},
+					"95th percentile of a block's propagation delay, from its publication until another node has it. "
+					"Only with Gasper's parameter `keys`"},
 			{KPI(TIME, "block_arrival_p95_s", "95th percentile of the arrival of blocks", block_arrival_p95),
 				.help =
-					"with `keys`: 95th percentile of the time from the beginning of a slot until a node has its block"},
+					"95th percentile of a block's arrival time at a node, measured from the start of its slot. Only with "
+					"Gasper's parameter `keys`"},
 			{KPI(TIME, "attestation_delay_mean_s", "mean delay of attestations", attestation_delay_mean),
 				.shown = {.heading = "vote s", .decimals = 3, .not_zero = true},
 				.help =
-					"with `keys`: mean time from the publication of a vote until another node of its subnet has it"},
+					"mean propagation delay of an attestation, from its publication until another node of its subnet has "
+					"it. Only with Gasper's parameter `keys`"},
 			{KPI(TIME, "attestation_delay_p95_s", "95th percentile of the delay of attestations",
 				 attestation_delay_p95),
 				.help =
-					"with `keys`: 95th percentile of the time from the publication of a vote until another node of its subnet has it"},
+					"95th percentile of an attestation's propagation delay, from its publication until another node of "
+					"its subnet has it. Only with Gasper's parameter `keys`"},
 			{KPI(TIME, "attestation_arrival_p95_s", "95th percentile of the arrival of attestations",
 				 attestation_arrival_p95),
 				.help =
-					"with `keys`: 95th percentile of the time from the beginning of a slot until a node has a vote of its subnet"},
+					"95th percentile of an attestation's arrival time at a node of its subnet, measured from the start "
+					"of the slot. Only with Gasper's parameter `keys`"},
 			{KPI(TIME, "aggregate_arrival_p95_s", "95th percentile of the arrival of aggregates",
 				 aggregate_arrival_p95),
 				.help =
-					"with `keys`: 95th percentile of the time from the beginning of a slot until a node has an aggregate"},
+					"95th percentile of the arrival time of an aggregated attestation at a node, measured from the start "
+					"of the slot. Only with Gasper's parameter `keys`"},
 			{KPI(SHARE, "attestation_reach", "reach of attestations", attestation_reach), .traits = KPI_OF_SYSTEM,
 				.more_is_better = true,
 				.help =
-					"with `keys`: mean share of a subnet's other nodes that a vote has reached at the end of the run"},
+					"mean fraction of nodes that an attestation reached by the end of the run, out of the other nodes of "
+					"its subnet. Only with Gasper's parameter `keys`"},
 			{KPI(SHARE, "aggregate_reach", "reach of aggregates", aggregate_reach), .traits = KPI_OF_SYSTEM,
 				.more_is_better = true,
-				.help =
-					"with `keys`: mean share of the other nodes that an aggregate has reached at the end of the run"},
+				.help = "mean fraction of nodes reached by an aggregated attestation by the end of the run. Only with "
+						"Gasper's parameter `keys`"},
 			{0}},
 		.view = VIEW_HONEST,
 	},

@@ -133,11 +133,11 @@ const struct kpi_table graph_kpis[] = {
 				{KPI(COUNT, "leaders_skipped", "leaders skipped", skipped), .covers = COVERS_ALL,
 					.shown = {.heading = "skipped", .decimals = 1, .not_zero = true},
 					.help =
-						"number of leaders whose blocks were left out of the order, at the most advanced validator"},
+						"number of leader blocks that a DAG protocol skipped instead of committing, at the validator that "
+						"skipped the most"},
 				{KPI(COUNT, "leader_timeouts", "leader timeouts", timeouts), .covers = COVERS_ALL,
 					.help =
-						"number of times that a validator waited for a round's leader until the timeout; the maximum "
-						"over validators"},
+						"number of timeouts while waiting for a round's leader, at the validator that had the most"},
 				{0}},
 		.view = VIEW_RUN,
 	},

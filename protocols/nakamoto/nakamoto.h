@@ -253,7 +253,7 @@ extern const struct protocol_words nakamoto_words;
 	{ \
 		KPI(SHARE, "stale_rate", "stale blocks", nakamoto_stale_rate), \
 			.traits = KPI_OF_SYSTEM, .importance = KPI_SERVICE, .shown = {.heading = "stale", .decimals = 4}, \
-			.help = "share of all blocks that are not in the final chain" \
+			.help = "fraction of all blocks that are not in the final chain" \
 	}
 
 /* The members of struct protocol that proof of work and proof of authority share. */

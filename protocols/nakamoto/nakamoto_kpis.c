@@ -110,23 +110,24 @@ const struct kpi_table nakamoto_kpis[] = {
 			{KPI(SHARE, "revenue_share", "attackers' share of blocks", revenue_share), .traits = KPI_OF_SYSTEM,
 				.importance = KPI_OUTCOME, .shown = {.heading = "revenue", .decimals = 4, .not_zero = true},
 				.help =
-					"attackers' share of the blocks in the final chain, including a withheld branch that is sure to "
-					"win; undefined without an attack on the protocol"},
+					"attackers' fraction of the blocks in the final chain, including a withheld branch that is certain "
+					"to win; undefined without an attack on the protocol"},
 			{KPI(SHARE, "double_spent", "payments undone", double_spent), .traits = KPI_OF_SYSTEM,
 				.shown = {.heading = "double-spent", .decimals = 4, .not_zero = true},
-				.help = "share of confirmed payments that the attack `double-spend` reverted"},
+				.help = "fraction of confirmed payments that were reverted by the attack `double-spend`"},
 			{KPI(VALUE, "growth_per_s", "growth of the chain", nakamoto_growth), .traits = KPI_OF_SYSTEM,
-				.unit = "blocks/s", .more_is_better = true, .help = "growth rate of the final chain"},
+				.unit = "blocks/s", .more_is_better = true,
+				.help = "number of blocks added to the final chain per second"},
 			{KPI(TIME, "spread_50_s", "time until half have a block", spread_half),
 				.shown = {.heading = "to 50 % s", .decimals = 3},
 				.help =
-					"mean time from the broadcast of a block until half of the validators have it; undefined if all "
-					"validators are linked to each other"},
+					"mean time for a block to reach half of the validators after its broadcast; undefined in a fully "
+					"connected network"},
 			{KPI(TIME, "spread_90_s", "time until 90 % have a block", spread_90),
 				.shown = {.heading = "to 90 % s", .decimals = 3},
 				.help =
-					"mean time from the broadcast of a block until 90 % of the validators have it; undefined if all "
-					"validators are linked to each other"},
+					"mean time for a block to reach 90 % of the validators after its broadcast; undefined in a fully "
+					"connected network"},
 			{0}},
 		.view = VIEW_HONEST,
 	},

@@ -24,7 +24,9 @@ const struct kpi_table pbft_kpis[] = {
 			(const struct kpi[]){
 				{KPI(VALUE, "fast_commits", "instances committed fast", fast_commits), .covers = COVERS_ALL,
 					.more_is_better = true,
-					.help = "number of instances committed by the fast path, averaged over honest live validators"},
+					.help =
+						"number of instances committed on the fast path, averaged over the honest validators that are still "
+						"running"},
 				{0}},
 		.view = VIEW_HONEST,
 		.everywhere = true,

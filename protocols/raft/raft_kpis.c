@@ -17,7 +17,10 @@ const struct kpi_table raft_kpis[] = {
 		.kpis =
 			(const struct kpi[]){
 				{KPI(COUNT, "membership_given_up", "membership changes given up", membership_given_up),
-					.covers = COVERS_ALL, .help = "membership changes that a leader began but did not complete"},
+					.covers = COVERS_ALL,
+					.help =
+						"number of membership changes that were abandoned, because the leader that began them did not "
+						"complete them"},
 				{0}},
 		.view = VIEW_RUN,
 		.everywhere = true,

@@ -168,7 +168,7 @@ TEST(makes_manual_pages)
 		0, NULL);
 	expect(
 		"grep -A 1 '^.B protocol$' man/man5/synod-scenario.5", 0, "consensus protocol. Values: protocol; required.\n");
-	expect("grep -A 1 '^.B latency_mean_s$' man/man5/synod-results.5", 0, "mean time from an item's arrival");
+	expect("grep -A 1 '^.B latency_mean_s$' man/man5/synod-results.5", 0, "mean latency, measured from");
 	if (system("command -v man >/dev/null") != 0) {
 		skip_without("man");
 	}

@@ -331,5 +331,5 @@ TEST(a_chosen_kpi_without_values_is_explained)
 {
 	notes("", NULL);
 	expect(RUN "--kpi gas", 0,
-		"no run has a value of `gas`, which means: gas used by ordered transactions if `costs.block_gas`");
+		"no run has a value of `gas`, which means: total gas used by the ordered transactions, if `costs.block_gas`");
 }

@@ -231,8 +231,9 @@ static const struct kpi_table kpis[] = {
 			(const struct kpi[]){
 				{KPI(COUNT, "undelivered", "missing numbers", undelivered), .importance = KPI_OUTCOME,
 					.shown = {.heading = "undelivered", .not_zero = true},
-					.help = "`broadcast`: numbers that a client does not find when it reads at the end; summed over "
-							"these reads"},
+					.help =
+						"number of broadcast values that were not delivered: those missing from a client's final read, "
+						"summed over all such reads in the `broadcast` workload"},
 				{0}},
 		.view = VIEW_CLIENTS},
 	{0},

@@ -198,10 +198,12 @@ KPI_VALUE(paid_in, ((const struct clients *)run->application)->paid_in);
 
 static const struct kpi_table kpis[] = {
 	{.kpis =
-			(const struct kpi[]){{KPI(SHARE, "transfers_refused", "refused transfers", transfers_refused),
-									 .help = "`ledger`: share of the answered transfers that failed for lack of funds"},
+			(const struct kpi[]){
+				{KPI(SHARE, "transfers_refused", "refused transfers", transfers_refused),
+					.help =
+						"fraction of transfers refused for lack of funds, out of all answered transfers in the `ledger` workload"},
 				{KPI(VALUE, "paid_in", "money paid in", paid_in), .covers = COVERS_ALL, .neither_is_better = true,
-					.help = "`ledger`: total of the answered deposits, in units"},
+					.help = "total amount of the answered deposits in the `ledger` workload"},
 				{0}},
 		.view = VIEW_CLIENTS},
 	{0},

@@ -22,22 +22,25 @@ extern const struct kpi_event first_alarm;
 #define ALARM_KPIS(delay, change_from, false_alarms, noticed) \
 	{KPI(TIME, "alarm_delay_s", "time to the alarm", delay), .covers = COVERS_EVENTS, .event = &first_alarm, \
 		.shown = {.heading = "alarm s", .decimals = 3}, \
-		.help = \
-			"time to the run's first true alarm, from the first false report of the validator that it names, or from the " \
-			"beginning of a drift; undefined without such an alarm"}, \
+		.help = "delay until the monitor's first correct alarm. It is measured from the first falsified report " \
+				"of the validator that the alarm flags, or from the start of the drift. Undefined if there was " \
+				"no correct alarm"}, \
 		{KPI(SHARE, "noticed", "runs with a noticed change", noticed), .since = RELEASE(0, 8), \
 			.share_of = SHARE_OF_RUNS, .more_is_better = true, .traits = KPI_OF_SYSTEM, \
 			.shown = {.heading = "noticed", .decimals = 2}, \
-			.help = \
-				"1 if the monitor raised an alarm about a false report or a drift, and 0 if it missed the change until the end of the run; undefined without a change"}, \
+			.help = "1 if the monitor detected the attack or drift, and 0 if it had raised no correct alarm by the " \
+					"end of the run; undefined if there was nothing to detect"}, \
 		{KPI(TIME, "change_from_s", "beginning of the change", change_from), .repeats = KPI_REDUNDANT, \
 			.covers = COVERS_ALL, .neither_is_better = true, \
-			.help = "time of the first false report or drift that a monitor can detect"}, \
+			.help = "start time of the change that a monitor should detect, which is the first falsified report or " \
+					"the start of a drift"}, \
 	{ \
 		KPI(VALUE, "false_alarms_per_1000", "false alarms in 1000 items", false_alarms), \
 			.traits = KPI_OF_SYSTEM, .shown = {.heading = "false alarms", .decimals = 2}, \
-			.help = \
-				"alarms per 1000 items without a planted change: about validators that had not attacked, or about decisions without a drift. A change in your own data counts here; `record: [alarms]` lists all alarms" \
+			.help = "false alarms of the monitor per 1000 items. An alarm is false if it flags a validator that had " \
+					"not attacked, or flags the decisions although the scenario injected no drift. An alarm about a " \
+					"real change in your own data is therefore also counted as false. `record: [alarms]` lists all " \
+					"alarms" \
 	}
 
 #endif

@@ -28,26 +28,31 @@ static double submission_mean(const struct measured *run)
 }
 
 const struct kpi_table treasury_kpis[] = {
-	{.kpis =
-			(const struct kpi[]){{KPI(VALUE, "rewards_paid", "rewards paid", rewards_paid), .covers = COVERS_ALL,
-									 .neither_is_better = true, .unit = "ether",
-									 .help = "`rewards`: rewards that participants have claimed"},
-				{KPI(VALUE, "rewards_unclaimed", "rewards unclaimed", rewards_unclaimed), .covers = COVERS_ALL,
-					.unit = "ether", .help = "`rewards`: rewards not claimed by the end"},
-				{KPI(COUNT, "reward_gas", "gas for rewards", reward_gas), .covers = COVERS_ALL,
-					.help = "`rewards`: gas used by the treasury's accounts"},
-				{KPI(COUNT, "submissions", "submissions", submissions), .covers = COVERS_ALL, .view = VIEW_CLIENTS,
-					.help = "`submit`: transactions sent to the treasury, including repeated ones"},
-				{KPI(COUNT, "submissions_retried", "submissions sent again", submissions_retried), .covers = COVERS_ALL,
-					.view = VIEW_CLIENTS,
-					.help = "`submit`: transactions repeated after a temporary refusal or a missing confirmation"},
-				{KPI(COUNT, "submissions_given_up", "submissions given up", submissions_given_up), .covers = COVERS_ALL,
-					.view = VIEW_CLIENTS,
-					.help = "`submit`: transactions given up after a permanent refusal or too many attempts"},
-				{KPI(TIME, "submission_mean_s", "time to confirmation", submission_mean),
-					.event = &(const struct kpi_event){submissions_given_up}, .view = VIEW_CLIENTS, .unit = "s",
-					.help = "`submit`: mean time from an account's decision to submit until the confirmation"},
-				{0}},
+	{.kpis = (const struct kpi[]){{KPI(VALUE, "rewards_paid", "rewards paid", rewards_paid), .covers = COVERS_ALL,
+									  .neither_is_better = true, .unit = "ether",
+									  .help =
+										  "total rewards that participants have claimed, in a scenario with `rewards`"},
+		 {KPI(VALUE, "rewards_unclaimed", "rewards unclaimed", rewards_unclaimed), .covers = COVERS_ALL,
+			 .unit = "ether",
+			 .help = "total rewards still unclaimed at the end of the run, in a scenario with `rewards`"},
+		 {KPI(COUNT, "reward_gas", "gas for rewards", reward_gas), .covers = COVERS_ALL,
+			 .help = "gas used by transactions to the reward contract, in a scenario with `rewards`"},
+		 {KPI(COUNT, "submissions", "submissions", submissions), .covers = COVERS_ALL, .view = VIEW_CLIENTS,
+			 .help = "number of transactions sent to the reward contract, including retries (see the key `submit`)"},
+		 {KPI(COUNT, "submissions_retried", "submissions sent again", submissions_retried), .covers = COVERS_ALL,
+			 .view = VIEW_CLIENTS,
+			 .help = "number of retried transactions to the reward contract, after a temporary refusal or a missing "
+					 "confirmation (see the key `submit`)"},
+		 {KPI(COUNT, "submissions_given_up", "submissions given up", submissions_given_up), .covers = COVERS_ALL,
+			 .view = VIEW_CLIENTS,
+			 .help = "number of abandoned transactions to the reward contract, after a permanent refusal or too many "
+					 "attempts (see the key `submit`)"},
+		 {KPI(TIME, "submission_mean_s", "time to confirmation", submission_mean),
+			 .event = &(const struct kpi_event){submissions_given_up}, .view = VIEW_CLIENTS, .unit = "s",
+			 .help =
+				 "mean latency of transactions to the reward contract, from the sender's decision to submit one until "
+				 "its confirmation (see the key `submit`)"},
+		 {0}},
 		.view = VIEW_REPLICA},
 	{0},
 };

@@ -38,7 +38,7 @@ extern const struct column classes_columns[], confusion_columns[];
 #define MACRO_F1_KPI(function) \
 	KPI(SHARE, "macro_f1", "macro-F1", function), \
 		.covers = COVERS_FINISHED, .traits = KPI_OF_MODEL, .more_is_better = true, .since = RELEASE(0, 7), \
-		.help = \
-			"mean F1 score of the classes that occur as a truth or a prediction; it covers the same decisions or final models as `accuracy`"
+		.help = "macro-averaged F1 score, over all classes that occur as a true or a predicted label. It is " \
+				"measured on the same decisions or final models as `accuracy`"
 
 #endif

@@ -147,24 +147,27 @@ static double unresolved(const struct measured *run)
 
 static const struct kpi own_kpis[] = {
 	{KPI(VALUE, "mae_optimal", "best possible error", mae_optimal), .unit = "kg",
-		.help = "`dimweight`: mean absolute error of the decided parcels under an ideal aggregator: the "
-				"inverse-variance weighted mean of honest observations, with known sensor quality"},
+		.help = "mean absolute error of an ideal aggregator, as a baseline in the `dimweight` workload. This "
+				"aggregator knows each sensor's noise, and takes the inverse-variance weighted mean of the honest "
+				"observations of each decided parcel"},
 	{KPI(VALUE, "charged", "billed for parcels", charged), .covers = COVERS_ALL, .neither_is_better = true,
 		.view = VIEW_REPLICA, .unit = "ether",
-		.help = "`dimweight`: total bill of the decided parcels, after disputes"},
+		.help = "total amount billed for the decided parcels, after disputes, in the `dimweight` workload"},
 	{KPI(VALUE, "overcharged", "billed too much", overcharged),
 		.shown = {.heading = "overcharged", .decimals = 4, .not_zero = true}, .shown_with = "overcharged",
 		.neither_is_better = true, .view = VIEW_REPLICA,
-		.help =
-			"`dimweight`: the excess of `charged` over the total bill for the true weights and volumes, divided by that bill; negative: billed too little"},
+		.help = "relative overcharge in the `dimweight` workload: (`charged` - correct bill) / correct bill, where "
+				"the correct bill uses the true weights and volumes. It is negative if customers were billed too "
+				"little"},
 	{KPI(COUNT, "disputes_opened", "disputes opened", disputes_opened), .covers = COVERS_ALL,
 		.shown = {.heading = "disputes", .decimals = 1, .not_zero = true}, .shown_with = "disputes_opened",
-		.help = "`dimweight`: disputes opened over measurements, tariffs or payments"},
+		.help = "number of disputes opened about measurements, tariffs or payments in the `dimweight` workload"},
 	{KPI(COUNT, "disputes_upheld", "disputes upheld", disputes_upheld), .covers = COVERS_ALL,
-		.help = "`dimweight`: disputes that changed the decision by more than the tolerance"},
+		.help = "number of disputes that changed the decision by more than the tolerance, in the `dimweight` workload"},
 	{KPI(TIME, "dispute_resolution_mean_s", "time to resolve a dispute", dispute_resolution_mean_s),
 		.event = &(const struct kpi_event){unresolved},
-		.help = "`dimweight`: mean time from a dispute's opening until its opener learns the result"},
+		.help = "mean time to resolve a dispute, from its opening until the party that opened it learns the result, "
+				"in the `dimweight` workload"},
 	{0},
 };
 

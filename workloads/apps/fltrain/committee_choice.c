@@ -264,7 +264,7 @@ KPI_VALUE(captured_rounds, TRAINING->shared->committee == NULL ? real_nan() : TR
 const struct kpi committee_kpis[] = {
 	{KPI(VALUE, "captured_rounds", "captured rounds", captured_rounds), .since = RELEASE(0, 7),
 		.importance = KPI_OUTCOME, .shown = {.heading = "captured", .decimals = 1}, .shown_with = "captured_rounds",
-		.help =
-			"`fltrain` with a `committee`: completed rounds in which more than half of the members were attackers, also before or after their attacks"},
+		.help = "number of rounds with a majority of attackers on the `committee`, in `fltrain`. Only completed "
+				"rounds are counted, and a node is treated as an attacker even while its attack is not active"},
 	{0},
 };

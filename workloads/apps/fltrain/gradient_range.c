@@ -233,7 +233,7 @@ static double rounds_over_bound(const struct measured *run)
 const struct kpi gradient_range_kpis[] = {RANGE_KPI(outside_share, RELEASE(0, 5)),
 	{KPI(VALUE, "rounds_over_bound", "rounds with too many attackers", rounds_over_bound), .covers = COVERS_ALL,
 		.since = RELEASE(0, 5),
-		.help =
-			"`fltrain`: rounds that gathered more false gradients than the aggregator tolerates with its `before`, counted before the scorer; "
-			"NaN: under `exchange`, or if no bound is known, as for a mean after clipping"},
+		.help = "number of rounds with too many falsified gradients in `fltrain`, that is, more than the aggregator "
+				"and its `before` steps tolerate. Gradients are counted before the scorer rejects any. NaN with "
+				"`exchange`, or if no such bound is known, as for a mean after clipping"},
 	{0}};

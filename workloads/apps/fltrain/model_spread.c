@@ -136,17 +136,19 @@ KPI_VALUE(model_distance, SPREAD.distance);
 const struct kpi model_spread_kpis[] = {
 	{KPI(SHARE, "accuracy_mean", "mean accuracy", accuracy_mean), .repeats = "accuracy", .traits = KPI_OF_MODEL,
 		.more_is_better = true, .since = RELEASE(0, 5),
-		.help =
-			"`fltrain` with one session: mean of the final test accuracies of the live nodes that are in no attack"},
+		.help = "mean test accuracy of the honest nodes' final models, for nodes that are still running. Only for "
+				"`fltrain` with one session"},
 	{KPI(SHARE, "accuracy_worst_node", "accuracy of the worst node", accuracy_worst_node), .repeats = "accuracy",
 		.traits = KPI_OF_MODEL, .more_is_better = true, .since = RELEASE(0, 5),
 		.shown = {.heading = "worst node", .decimals = 3}, .shown_with = "rounds_unmixed",
-		.help = "the lowest of the accuracies of `accuracy_mean`"},
+		.help = "lowest test accuracy of an honest node's final model, among the nodes that `accuracy_mean` covers"},
 	{KPI(SHARE, "accuracy_of_mean", "accuracy of the averaged model", accuracy_of_mean), .repeats = KPI_REDUNDANT,
 		.traits = KPI_OF_MODEL, .more_is_better = true, .since = RELEASE(0, 5),
-		.help = "test accuracy of the model with the mean weights of the nodes of `accuracy_mean`"},
+		.help = "test accuracy of the averaged model, whose weights are the mean of the honest nodes' final models "
+				"(the nodes that `accuracy_mean` covers)"},
 	{KPI(VALUE, "model_distance", "distance from the mean model", model_distance), .traits = KPI_OF_MODEL,
 		.since = RELEASE(0, 5), .shown = {.heading = "distance", .decimals = -3}, .shown_with = "rounds_unmixed",
-		.help = "Euclidean distance of the models of `accuracy_mean` from their mean, as a root mean square"},
+		.help = "how far the honest nodes' models are apart: the root mean square of their Euclidean distances from "
+				"their mean, for the nodes that `accuracy_mean` covers"},
 	{0},
 };

@@ -216,24 +216,33 @@ static double observers_behind(const struct measured *run)
 
 static const struct kpi own_kpis[] = {
 	{KPI(COUNT, "jobs_completed", "jobs completed", jobs_completed), .covers = COVERS_ALL, .more_is_better = true,
-		.help = "`jobs`: jobs with a rating of at least 40; with `verify: copies`, each copy counts"},
-	COUNT("jobs_failed", "jobs failed", jobs_failed, "`jobs`: jobs with a rating below 40, or without a rating"),
-	COUNT("jobs_expired", "jobs expired", jobs_expired, "`jobs`: jobs without a result by their deadline"),
-	COUNT("jobs_cancelled", "jobs cancelled", jobs_cancelled, "`jobs`: jobs withdrawn because no worker took them"),
+		.help = "number of jobs completed successfully, that is, with a rating of at least 40 out of 100, in the "
+				"`jobs` workload. With `verify: copies`, each copy is counted"},
+	COUNT("jobs_failed", "jobs failed", jobs_failed,
+		"number of jobs that failed, that is, got a rating below 40 out of 100 or no rating, in the `jobs` "
+		"workload"),
+	COUNT("jobs_expired", "jobs expired", jobs_expired,
+		"number of jobs that had no result by their deadline, in the `jobs` workload"),
+	COUNT("jobs_cancelled", "jobs cancelled", jobs_cancelled,
+		"number of jobs withdrawn because no worker took them, in the `jobs` workload"),
 	{KPI(VALUE, "jobs_paid", "paid to workers", jobs_paid), .covers = COVERS_ALL, .neither_is_better = true,
-		.unit = "ether", .help = "`jobs`: escrow paid to workers"},
+		.unit = "ether", .help = "total amount paid to workers in the `jobs` workload"},
 	{KPI(VALUE, "spoils", "spoils", spoils), .covers = COVERS_ALL, .unit = "ether", .shown = {"spoils", 1, 4, true},
-		.help = "`jobs`: money that dishonest workers received for worthless, late or missing results or under new "
-				"names, minus their fees"},
+		.help = "money that dishonest workers gained by cheating in the `jobs` workload. It is the pay for "
+				"worthless, late or missing results, plus what they earned under new identities minus the fees of "
+				"these identities"},
 	{KPI(TIME, "observer_lag_mean_s", "lag of observers", observer_lag), .unit = "s", .shown = {"observer lag s", 1, 2},
 		.shown_with = "observer_lag_mean_s", .view = VIEW_CLIENTS, .event = &(const struct kpi_event){events_overdue},
-		.help = "`jobs`: mean time from an event's first execution at any validator until an observer has it"},
+		.help = "mean lag of the observers in the `jobs` workload, from the first execution of a contract event at "
+				"any validator until an observer has fetched it"},
 	{KPI(COUNT, "observer_backlog_max", "largest backlog of an observer", observer_backlog), .traits = KPI_OF_SYSTEM,
 		.view = VIEW_CLIENTS,
-		.help = "`jobs`: largest number of events that an observer still had to fetch at one of its queries"},
+		.help = "largest backlog of an observer in the `jobs` workload: the number of contract events that it had "
+				"not yet fetched when it sent a query"},
 	{KPI(TIME, "observer_catchup_s", "catching up of observers", observer_catchup), .covers = COVERS_EVENTS,
 		.event = &(const struct kpi_event){observers_behind}, .view = VIEW_CLIENTS, .unit = "s",
-		.help = "`jobs`: longest time from the end of `outage` until an observer has all events"},
+		.help = "time that observers need to catch up after their `outage` in the `jobs` workload. It lasts until "
+				"the slowest observer has all events"},
 	{0},
 };
 

@@ -398,17 +398,19 @@ static double unverified(const struct measured *run)
 const struct kpi verification_kpis[] = {
 	{KPI(SHARE, "wrong_accepted", "wrong results accepted", wrong_accepted), .importance = KPI_OUTCOME,
 		.shown = {.heading = "wrong", .decimals = 4, .not_zero = true}, .shown_with = "wrong_accepted",
-		.help = "`jobs`: share of the accepted results that are wrong"},
+		.help = "fraction of accepted job results that are wrong, in the `jobs` workload"},
 	{KPI(VALUE, "verification_cost", "cost of verification", verification_cost), .traits = KPI_OF_SYSTEM,
 		.unit = "ether",
-		.help = "`jobs`: mean price of further copies and of recomputations by validators (`check_price`) for a job"},
+		.help = "mean cost of verification per job in the `jobs` workload. It covers extra copies of the job, and "
+				"recomputations by validators (`check_price`)"},
 	{KPI(TIME, "verification_s", "time of verification", verification_time),
 		.event = &(const struct kpi_event){unverified}, .unit = "s",
-		.help = "`jobs`: mean time from the submission of a result until it is accepted or refused"},
+		.help = "mean time to verify a result in the `jobs` workload, from its submission until it is accepted or "
+				"refused"},
 	{KPI(VALUE, "right_result_cost", "cost of a right result", price_of_right_result), .traits = KPI_OF_SYSTEM,
 		.unit = "ether",
-		.help = "`jobs`: all payments to workers and the price of all recomputations, divided by the number of right "
-				"results that were accepted"},
+		.help = "total cost per correct result that was accepted in the `jobs` workload. The total includes all "
+				"payments to workers and all recomputations"},
 	{0},
 };
 

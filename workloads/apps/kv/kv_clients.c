@@ -305,9 +305,9 @@ const struct kpi_table kv_kpis[] = {
 			(const struct kpi[]){
 				{KPI(COUNT, "aborts", "aborts", aborts), .covers = COVERS_ALL,
 					.shown = {.heading = "aborts", .decimals = 1, .not_zero = true}, .shown_with = "aborts",
-					.help = "kv, optimistic: transactions aborted because their client knew an old version"},
+					.help = "number of transactions aborted by a version conflict, in the kv workload with optimistic concurrency"},
 				{KPI(COUNT, "retries", "retries", retries), .covers = COVERS_ALL,
-					.help = "kv, optimistic: aborted transactions that clients submitted again"},
+					.help = "number of aborted transactions that were retried, in the kv workload with optimistic concurrency"},
 				{0}},
 		.view = VIEW_CLIENTS,
 	},

@@ -359,19 +359,22 @@ KPI_VALUE(write_skews, count_anomalies(run, ANOMALY_WRITE_SKEW, ANOMALY_WRITE_SK
 KPI_VALUE(aborted, (double)((const struct txn_clients *)run->application)->n_aborts);
 
 const struct kpi_table txn_kpis[] = {
-	{.kpis = (const struct kpi
-			 []){{KPI(COUNT, "transactions_aborted", "aborted transactions", aborted), .covers = COVERS_ALL,
-					 .help = "`transactions`, isolation: snapshot: transactions that were reported as aborted to their "
-							 "clients"},
+	{.kpis = (const struct
+		 kpi[]){{KPI(COUNT, "transactions_aborted", "aborted transactions", aborted), .covers = COVERS_ALL,
+					.help =
+						"number of transactions that were aborted, as reported to their clients, in the `transactions` "
+						"workload with snapshot isolation"},
 		 {KPI(COUNT, "anomalies", "anomalies", anomalies), .covers = COVERS_ALL, .importance = KPI_OUTCOME,
 			 .shown = {.heading = "anomalies", .not_zero = true},
-			 .help = "`transactions`: isolation anomalies in the clients' answers; a group of connected cycles counts "
-					 "once (record: [anomalies])"},
+			 .help = "number of isolation anomalies that clients observed in the `transactions` workload. Connected "
+					 "dependency cycles are counted as one anomaly. `record: [anomalies]` lists them"},
 		 {KPI(COUNT, "lost_updates", "lost updates", lost_updates), .covers = COVERS_ALL,
-			 .help = "`transactions`: anomalies in which two transactions read the same list and both appended to it"},
+			 .help = "number of lost updates in the `transactions` workload: two transactions read the same list, and "
+					 "both appended to it"},
 		 {KPI(COUNT, "write_skews", "write skews", write_skews), .covers = COVERS_ALL,
-			 .help = "`transactions`: anomalies in which neither of two transactions saw the other's append to another "
-					 "list"},
+			 .help =
+				 "number of write skews in the `transactions` workload: two transactions appended to different lists, "
+				 "and neither saw the other's append"},
 		 {0}},
 		.view = VIEW_CLIENTS},
 	{0},

@@ -157,13 +157,15 @@ KPI_VALUE(paid, uptime_in(run)->paid);
 
 static const struct kpi own_kpis[] = {
 	{KPI(COUNT, "ticks_accepted", "ticks accepted", ticks_accepted), .covers = COVERS_ALL, .neither_is_better = true,
-		.help = "`uptime`: ticks accepted when their check closed"},
+		.help = "number of status reports (ticks) that were accepted when their website check was decided, in the "
+				"`uptime` workload"},
 	{KPI(COUNT, "ticks_rejected", "ticks rejected", ticks_rejected), .covers = COVERS_ALL,
-		.help = "`uptime`: ticks rejected when their check closed"},
+		.help = "number of status reports (ticks) that were rejected when their website check was decided, in the "
+				"`uptime` workload"},
 	{KPI(SHARE, "wrong_status_rate", "checks decided wrongly", wrong_status_rate),
-		.help = "`uptime`: share of the decided checks with a wrong status"},
+		.help = "fraction of website checks with a wrong decision, out of all decided checks in the `uptime` workload"},
 	{KPI(VALUE, "paid", "paid to validators", paid), .covers = COVERS_ALL, .view = VIEW_REPLICA, .unit = "ether",
-		.more_is_better = true, .help = "`uptime`: rewards that validators have claimed"},
+		.more_is_better = true, .help = "total rewards that validators have claimed in the `uptime` workload"},
 	{0},
 };
 

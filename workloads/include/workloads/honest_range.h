@@ -105,8 +105,9 @@ double range_outside_share(const struct range_watch *watch);
 	{ \
 		KPI(SHARE, "outside_honest", "decisions outside the honest range", value_), \
 			.share_of = "decided", .since = (since_), \
-			.help = "share of decisions outside the range of the honest reports, or of a class that no honest " \
-					"validator reported; each number of a vector or gradient counts as a decision" \
+			.help = "fraction of decisions outside the honest range, that is, below or above all honest reports. For " \
+					"class labels, it counts decisions that no honest validator reported. Each component of a vector " \
+					"or gradient is treated as a separate decision" \
 	}
 
 /* Why decisions lacked honest reports that had been sent. */
