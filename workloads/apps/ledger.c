@@ -211,8 +211,8 @@ static const struct kpi_table kpis[] = {
 
 /* The final balances at the first honest validator that is up. */
 static const struct column account_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
-	COLUMN(INT, "account", "", "number of the account"),
+	COLUMN(INT, "run", "", "index of the run"),
+	COLUMN(INT, "account", "", "index of the account"),
 	COLUMN(INT, "balance", "", "final balance"),
 	{.name = NULL},
 };

@@ -58,44 +58,45 @@ const struct kpi_table treasury_kpis[] = {
 };
 
 static const struct column contribution_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
-	COLUMN(INT, "session", "", "number of the session"),
+	COLUMN(INT, "run", "", "index of the run"),
+	COLUMN(INT, "session", "", "index of the reward session"),
 	COLUMN(INT, "epoch", "",
-		"number of the epoch in the time that all validators agree on, from the beginning of the run"),
-	COLUMN(INT, "node", "", "number of the validator, or of the sampled client"),
-	COLUMN(INT, "accepted", "", "accepted submissions in the epoch"),
-	COLUMN(INT, "rejected", "", "rejected submissions"),
+		"index of the epoch (a tick of the clock that validators agree on), counted from the start of the run"),
+	COLUMN(INT, "node", "", "index of the validator, or of the sampled client"),
+	COLUMN(INT, "accepted", "", "number of accepted submissions in the epoch"),
+	COLUMN(INT, "rejected", "", "number of rejected submissions"),
 	COLUMN(REAL, "norm", "",
-		"mean norm of the accepted submissions; a norm x above the median m counts as m^2/x; NaN: none"),
+		"mean norm of the accepted submissions; NaN if there are none. A norm x above the median m is "
+		"replaced by m^2/x, so that inflating a vector does not pay"),
 	COLUMN(REAL, "latency_ms", "ms", "mean latency of the accepted submissions, if the workload reports latencies"),
-	COLUMN(INT, "up", "", "1: the validator announced the next epoch"),
-	COLUMN(INT, "recorded", "", "1: the contribution was recorded in its session"),
+	COLUMN(INT, "up", "", "1 if the validator was present in the epoch, which it shows by announcing the next epoch"),
+	COLUMN(INT, "recorded", "", "1 if the contribution was recorded in the reward contract for its session"),
 	COLUMN(INT, "seconds", "s", "computing time credited for the epoch"),
 	{.name = NULL},
 };
 
 static const struct column reward_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
-	COLUMN(INT, "session", "", "number of the session"),
-	COLUMN(INT, "node", "", "number of the validator, or of the sampled client"),
-	COLUMN(INT, "seconds", "s", "computing time"),
-	COLUMN(INT, "accepted", "", "accepted submissions"),
-	COLUMN(INT, "rejected", "", "rejected submissions"),
-	COLUMN(INT, "quality", "", "0 to 10000"),
-	COLUMN(INT, "reliability", "", "0 to 10000"),
-	COLUMN(INT, "score", "", "score that determines the share"),
-	COLUMN(INT, "flagged", "", "1: flagged as an outlier"),
-	COLUMN(STRING, "amount", "", "exact share of the pool, in units of 10^-18 ether"),
-	COLUMN(REAL, "reward", "ether", "share of the pool"),
-	COLUMN(INT, "claimed", "", "1: claimed by the validator"),
+	COLUMN(INT, "run", "", "index of the run"),
+	COLUMN(INT, "session", "", "index of the reward session"),
+	COLUMN(INT, "node", "", "index of the validator, or of the sampled client"),
+	COLUMN(INT, "seconds", "s", "computing time credited to the validator in the session"),
+	COLUMN(INT, "accepted", "", "number of accepted submissions"),
+	COLUMN(INT, "rejected", "", "number of rejected submissions"),
+	COLUMN(INT, "quality", "", "component of the contribution score, on a scale from 0 to 10000"),
+	COLUMN(INT, "reliability", "", "component of the contribution score, on a scale from 0 to 10000"),
+	COLUMN(INT, "score", "", "contribution score, which determines the validator's part of the pool"),
+	COLUMN(INT, "flagged", "", "1 if the contribution score was flagged as an outlier"),
+	COLUMN(STRING, "amount", "", "the validator's exact reward, in wei (10^-18 ether)"),
+	COLUMN(REAL, "reward", "ether", "the validator's reward from the session's pool"),
+	COLUMN(INT, "claimed", "", "1 if the validator claimed its reward"),
 	{.name = NULL},
 };
 
 enum { TABLE_CONTRIBUTIONS, TABLE_REWARDS };
 const struct table treasury_tables[] = {
-	{"contributions", "one row per validator and epoch: its contributions, if the scenario has rewards",
+	{"contributions", "one row per validator and epoch, with the work that it contributed, if the scenario has rewards",
 		contribution_columns},
-	{"rewards", "one row per validator and session: its share of the pool", reward_columns},
+	{"rewards", "one row per validator and reward session, with its contribution and its reward", reward_columns},
 	{.name = NULL},
 };
 

@@ -61,22 +61,25 @@ double confusion_worst_recall(const struct confusion *confusion)
 }
 
 const struct column classes_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
+	COLUMN(INT, "run", "", "index of the run"),
 	COLUMN(STRING, "class", "", "name of the class"),
 	COLUMN(INT, "support", "",
-		"decided items or test rows of this true class; a test row counts for each model of `accuracy`"),
-	COLUMN(REAL, "recall", "share", "share of them that got this class"),
-	COLUMN(REAL, "precision", "share", "share of the decisions for this class that are right"),
+		"number of decided items or test samples whose true label is this class. If `accuracy` averages "
+		"several models, a test sample is counted once for each"),
+	COLUMN(REAL, "recall", "share", "fraction of this class's items or test samples that were classified correctly"),
+	COLUMN(REAL, "precision", "share", "fraction of the decisions for this class that are correct"),
 	COLUMN(REAL, "f1", "share", "harmonic mean of recall and precision; 0 if either is 0"),
 	{.name = NULL},
 };
 
 const struct column confusion_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
+	COLUMN(INT, "run", "", "index of the run"),
 	COLUMN(STRING, "true_class", "", "name of the true class"),
 	COLUMN(STRING, "decided_class", "", "name of the decided or predicted class"),
-	COLUMN(INT, "count", "", "number of such items or test rows"),
-	COLUMN(REAL, "share", "share", "their share of the true class's `support` in the table `classes`"),
+	COLUMN(INT, "count", "", "number of items or test samples with this true class and this decided class"),
+	COLUMN(REAL, "share", "share",
+		"the count as a fraction of all items or samples of the true class (its `support` in the table "
+		"`classes`)"),
 	{.name = NULL},
 };
 

@@ -31,7 +31,7 @@ extern const struct column classes_columns[], confusion_columns[];
 	}
 #define CONFUSION_TABLE \
 	{ \
-		"confusion", "one row per cell of the confusion matrix that is not 0", confusion_columns, .too = "classes" \
+		"confusion", "one row per non-zero cell of the confusion matrix", confusion_columns, .too = "classes" \
 	}
 
 /* The members of the KPI's entry. */

@@ -174,12 +174,14 @@ static const struct kpi own_kpis[] = {
 const struct kpi_table parcel_kpis[] = {ITEMS_KPIS, {.kpis = own_kpis, .view = VIEW_CLIENTS}, {.kpis = NULL}};
 
 static const struct column dispute_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
-	COLUMN(INT, "item", "", "number of the parcel"),
+	COLUMN(INT, "run", "", "index of the run"),
+	COLUMN(INT, "item", "", "index of the parcel"),
 	COLUMN(STRING, "kind", "", "subject of the dispute: measurement, tariff or payment"),
 	COLUMN(INT, "by", "", "validator whose gateway opened the dispute"),
-	COLUMN(REAL, "opened_s", "s", "time at which the first validator executed the opening"),
-	COLUMN(REAL, "resolved_s", "s", "time at which the opener learned the result; NaN: not by the end"),
+	COLUMN(REAL, "opened_s", "s", "time at which the first validator executed the transaction that opened the dispute"),
+	COLUMN(REAL, "resolved_s", "s",
+		"time at which the party that opened the dispute learned the result; NaN if it had not by the end of "
+		"the run"),
 	COLUMN(REAL, "before", "kg", "weight decided before the dispute"),
 	COLUMN(REAL, "after", "kg", "weight after the new measurement"),
 	COLUMN(REAL, "bill_before", "ether", "original bill of the parcel"),

@@ -9,15 +9,17 @@
 #include "workloads/outside.h"
 
 const struct column final_weights_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
-	COLUMN(INT, "session", "", "number of the training session"),
+	COLUMN(INT, "run", "", "index of the run"),
+	COLUMN(INT, "session", "", "index of the training session"),
 	COLUMN(INT, "node", "", "the validator that has this model"),
 	COLUMN(STRING, "array", "",
-		"`weights` (by input, then by output) and `biases` of the last layer, and `hidden_weights` and `hidden_biases` of `mlp`; "
-		"a program has all its `weights`, and any further `state`. Only a session's first model has the others: `test_rows` are "
-		"numbered from 0, and a standardised feature x is (x - `means`) * `scales`"),
+		"name of the array that the value belongs to. `weights` (ordered by input, then by output) and "
+		"`biases` form the last layer, and `mlp` also has `hidden_weights` and `hidden_biases`. An external "
+		"model has all its parameters in `weights`, and any other values in `state`. The first model of a "
+		"session also has `test_rows`, the indices of the test samples starting at 0, and the arrays that "
+		"standardise a feature x as (x - `means`) * `scales`"),
 	COLUMN(INT, "place", "", "index in the array, from 0"),
-	COLUMN(REAL, "value", "", "value at that index"),
+	COLUMN(REAL, "value", "", "value of the component at the index `place`"),
 	{.name = NULL},
 };
 

@@ -171,14 +171,14 @@ void cohort_refused(struct fl_nodes *training, const struct command *command)
 }
 
 const struct column cohort_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
-	COLUMN(INT, "round", "", "number of the round, from 0"),
-	COLUMN(INT, "client", "", "number of the client"),
-	COLUMN(INT, "attacker", "", "1: an attack has chosen the client"),
-	COLUMN(INT, "gathered", "", "1: its gradient arrived in time, and could be downloaded"),
-	COLUMN(REAL, "reputation", "", "its reputation after the round; NaN: none is kept"),
-	COLUMN(INT, "lost", "", "1: it dropped out"),
-	COLUMN(INT, "late", "", "1: it did not drop out, but the round ended before its gradient arrived"),
+	COLUMN(INT, "run", "", "index of the run"),
+	COLUMN(INT, "round", "", "index of the round, starting at 0"),
+	COLUMN(INT, "client", "", "index of the client"),
+	COLUMN(INT, "attacker", "", "1 if the client is an attacker"),
+	COLUMN(INT, "gathered", "", "1 if the client's gradient arrived in time and could be downloaded"),
+	COLUMN(REAL, "reputation", "", "the client's reputation after the round; NaN if no reputations are kept"),
+	COLUMN(INT, "lost", "", "1 if the client dropped out"),
+	COLUMN(INT, "late", "", "1 if the client did not drop out, but the round ended before its gradient arrived"),
 	{.name = NULL},
 };
 

@@ -255,28 +255,28 @@ static const struct kpi_table kpis[] = {
 };
 
 static const struct column worker_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
-	COLUMN(INT, "account", "", "number of the account"),
+	COLUMN(INT, "run", "", "index of the run"),
+	COLUMN(INT, "account", "", "index of the account"),
 	COLUMN(INT, "worker", "", "worker that owns the account"),
 	COLUMN(INT, "validator", "", "validator of the worker"),
 	COLUMN(INT, "reputation", "", "final reputation, 0 to 1000"),
-	COLUMN(INT, "jobs", "", "jobs finished, including failed ones"),
-	COLUMN(INT, "completed", "", "finished jobs with a rating of at least 40"),
-	COLUMN(INT, "failed", "", "other finished jobs"),
+	COLUMN(INT, "jobs", "", "number of jobs finished, including failed ones"),
+	COLUMN(INT, "completed", "", "number of finished jobs with a rating of at least 40 out of 100"),
+	COLUMN(INT, "failed", "", "number of finished jobs that failed"),
 	COLUMN(REAL, "earned", "ether", "payments received"),
 	COLUMN(REAL, "spent", "ether", "registration fees and slashed stake"),
-	COLUMN(INT, "verified", "", "1: verified at the end"),
+	COLUMN(INT, "verified", "", "1 if the worker is approved by the market's operator at the end of the run"),
 	{.name = NULL},
 };
 
 static const struct column reputation_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
-	COLUMN(REAL, "time_s", "s", "time of the first execution"),
+	COLUMN(INT, "run", "", "index of the run"),
+	COLUMN(REAL, "time_s", "s", "time at which the change was first executed by a validator"),
 	COLUMN(INT, "account", "", "account whose reputation changed"),
 	COLUMN(INT, "before", "", "previous reputation"),
 	COLUMN(INT, "delta", "", "change of the reputation"),
 	COLUMN(INT, "after", "", "new reputation"),
-	COLUMN(STRING, "why", "", "event that changed it"),
+	COLUMN(STRING, "why", "", "the event that changed the reputation"),
 	{.name = NULL},
 };
 

@@ -415,15 +415,16 @@ const struct kpi verification_kpis[] = {
 };
 
 const struct column verification_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
-	COLUMN(INT, "job", "", "number of the job; each copy has its own"),
+	COLUMN(INT, "run", "", "index of the run"),
+	COLUMN(INT, "job", "", "index of the job; each copy of a job has its own index"),
 	COLUMN(INT, "item", "", "item that the job belongs to"),
-	COLUMN(INT, "worker", "", "its worker; -1: none"),
+	COLUMN(INT, "worker", "", "the worker that took the job; -1: none"),
 	COLUMN(INT, "asset", "", "digest of the job's data"),
 	COLUMN(INT, "result", "", "digest of the submitted result; 0: none"),
-	COLUMN(STRING, "origin", "", "computed, error (computed, but wrong), guessed or copied"),
-	COLUMN(INT, "right", "", "1: the result is right"),
-	COLUMN(INT, "recomputed", "", "number of validators that computed the result, too"),
+	COLUMN(
+		STRING, "origin", "", "how the result was produced: computed, error (computed, but wrong), guessed or copied"),
+	COLUMN(INT, "right", "", "1 if the result is correct"),
+	COLUMN(INT, "recomputed", "", "number of validators that recomputed the result"),
 	COLUMN(STRING, "state", "", "final state of the job"),
 	{.name = NULL},
 };

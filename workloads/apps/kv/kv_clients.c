@@ -185,11 +185,11 @@ void kv_cells(struct outside *outside, const void *state, const struct command *
 }
 
 const struct column kv_columns[] = {
-	COLUMN(INT, "key", "", "number of the key"),
+	COLUMN(INT, "key", "", "index of the key"),
 	COLUMN(INT, "expected", "", "for a put, the version of the key that its client had seen; for a get, -1"),
 	COLUMN(INT, "version", "", "version of the key in the answer; -1: no answer"),
-	COLUMN(INT, "value", "", "put that wrote the value in the answer; -1: none"),
-	COLUMN(INT, "retry", "", "next attempt of an aborted put; -1: none"),
+	COLUMN(INT, "value", "", "the put transaction that wrote the value in the answer; -1: none"),
+	COLUMN(INT, "retry", "", "the transaction that retries this put, if it was aborted; -1: none"),
 	{0},
 };
 

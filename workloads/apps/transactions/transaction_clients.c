@@ -257,11 +257,11 @@ bool txn_answered(struct outside *outside, void *state, const struct command *co
 /* --- Anomalies --- */
 
 static const struct column anomaly_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
+	COLUMN(INT, "run", "", "index of the run"),
 	COLUMN(STRING, "anomaly", "", "name of the anomaly, as in docs/topics/workloads/transactions.md"),
 	COLUMN(INT, "transactions", "", "number of transactions involved"),
-	COLUMN(INT, "item", "", "first of these transactions"),
-	COLUMN(STRING, "detail", "", "dependencies between them, in words"),
+	COLUMN(INT, "item", "", "the first of the transactions involved"),
+	COLUMN(STRING, "detail", "", "description of the dependencies between the transactions involved"),
 	{.name = NULL},
 };
 

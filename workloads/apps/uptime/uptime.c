@@ -172,44 +172,46 @@ static const struct kpi own_kpis[] = {
 static const struct kpi_table kpis[] = {ITEMS_KPIS, {.kpis = own_kpis, .view = VIEW_CLIENTS}, {.kpis = NULL}};
 
 static const struct column site_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
-	COLUMN(INT, "website", "", "number of the website"),
-	COLUMN(INT, "checks", "", "closed checks of the website"),
-	COLUMN(INT, "decided", "", "closed checks with a decided status"),
-	COLUMN(INT, "up", "", "checks decided as up"),
-	COLUMN(INT, "wrong", "", "checks decided with a wrong status"),
-	COLUMN(INT, "unpaid", "", "closed checks for which the website had no funds"),
+	COLUMN(INT, "run", "", "index of the run"),
+	COLUMN(INT, "website", "", "index of the website"),
+	COLUMN(INT, "checks", "", "number of the website's checks that were closed"),
+	COLUMN(INT, "decided", "", "number of closed checks with a decided status"),
+	COLUMN(INT, "up", "", "number of checks that decided that the website was up"),
+	COLUMN(INT, "wrong", "", "number of checks that decided on a wrong status"),
+	COLUMN(INT, "unpaid", "", "number of closed checks that the website had no funds to pay for"),
 	COLUMN(REAL, "balance", "ether", "final balance"),
 	{.name = NULL},
 };
 
 static const struct column tick_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
-	COLUMN(INT, "website", "", "number of the website"),
-	COLUMN(INT, "validator", "", "number of the validator"),
+	COLUMN(INT, "run", "", "index of the run"),
+	COLUMN(INT, "website", "", "index of the website"),
+	COLUMN(INT, "validator", "", "index of the validator"),
 	COLUMN(STRING, "region", "", "region of the validator; empty if `network.latency` has none"),
 	COLUMN(REAL, "time_s", "s", "time of the check"),
 	COLUMN(INT, "status", "", "reported status; 1: up"),
 	COLUMN(REAL, "latency_ms", "ms", "claimed latency"),
-	COLUMN(INT, "honest", "", "0: an attacker changed the tick"),
+	COLUMN(INT, "honest", "", "0 if an attacker falsified the report, and otherwise 1"),
 	{.name = NULL},
 };
 
 static const struct column forest_columns[] = {
-	COLUMN(INT, "run", "", "number of the run"),
-	COLUMN(INT, "tree", "", "number of the tree; their values are added"),
-	COLUMN(INT, "position", "", "number of the node in its tree, from 0"),
-	COLUMN(INT, "feature", "", "0: status; 1: latency in ms"),
-	COLUMN(REAL, "value", "", "the bound of the feature, or the value of a leaf"),
-	COLUMN(INT, "below", "", "next node if the feature is below the bound; of a leaf, itself"),
-	COLUMN(INT, "above", "", "next node otherwise"),
+	COLUMN(INT, "run", "", "index of the run"),
+	COLUMN(INT, "tree", "", "index of the tree. The forest's output is the sum of the outputs of all trees"),
+	COLUMN(INT, "position", "", "index of the node in its tree, starting at 0"),
+	COLUMN(INT, "feature", "", "the feature on which the node splits: 0 for the status, and 1 for the latency in ms"),
+	COLUMN(REAL, "value", "", "the node's split threshold or, for a leaf, its output value"),
+	COLUMN(INT, "below", "", "the next node if the feature is below the threshold. A leaf points to itself"),
+	COLUMN(INT, "above", "", "the next node if the feature is not below the threshold"),
 	{.name = NULL},
 };
 
 static const struct table uptime_tables[] = {
 	ITEMS_TABLES,
 	[UPTIME_SITES] = {"sites", "one row per website of `uptime`, at the end", site_columns},
-	[UPTIME_SENT] = {"ticks", "one row per tick that a validator of `uptime` sends; a scorer can learn from them",
+	[UPTIME_SENT] = {"ticks",
+		"one row per status report (tick) that a validator sends in `uptime`; a scorer can be trained on "
+		"this table",
 		tick_columns},
 	[UPTIME_FOREST] = {"forest", "one row per node of the trees that `scorer: forest` has learned", forest_columns},
 	{.name = NULL},
