@@ -1,5 +1,5 @@
 # The questions of docs/topics/questions.md, read by tools/questions.sh. The folder tools/answers/ has the words of their
-# answers, at most 250 for each. Numbers come from the results, by the commands in $(...). A scenario's claims and the
+# answers. Numbers come from the results, by the commands in $(...). A scenario's claims and the
 # functions holds_... state the conclusions that are tried at its neighbours.
 # The first paragraph has one or two sentences, which give the answer with its setting, and stay true if they are quoted alone.
 

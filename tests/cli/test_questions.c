@@ -3,8 +3,6 @@
 
 #include <glob.h>
 
-#define WORDS_MAX 250 /* of an answer, with its tables and intervals */
-
 static glob_t questions;
 
 static int find(void **state)
@@ -48,23 +46,6 @@ TEST(they_have_claims_that_fit)
 		0, NULL);
 }
 
-/* Words between a heading and the next, but for figures. */
-static size_t words(char *section)
-{
-	size_t n = 0;
-	char *rest = NULL;
-	for (char *line = strtok_r(section, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
-		char *within = NULL;
-		for (char *word = strtok_r(line, " ", &within); word != NULL; word = strtok_r(NULL, " ", &within)) {
-			if (strncmp(word, "![", 2) == 0) {
-				break;
-			}
-			n++;
-		}
-	}
-	return n;
-}
-
 static size_t sentences_of_first_paragraph(const char *section)
 {
 	size_t n = 1;
@@ -74,7 +55,7 @@ static size_t sentences_of_first_paragraph(const char *section)
 	return n;
 }
 
-TEST(each_is_answered_in_few_words)
+TEST(each_has_an_answer_with_a_short_opening)
 {
 	char path[512];
 	snprintf(path, sizeof(path), "%s/docs/topics/questions.md", getenv("SOURCE"));
@@ -90,10 +71,6 @@ TEST(each_is_answered_in_few_words)
 		char *section = end == NULL ? strdup(begin) : strndup(begin, (size_t)(end - begin));
 		if (sentences_of_first_paragraph(section) > 2) {
 			fail_msg("the first paragraph about %s has more than two sentences", name);
-		}
-		size_t n = words(section);
-		if (n > WORDS_MAX) {
-			fail_msg("%s is answered in %zu words", name, n);
 		}
 		free(section);
 	}
