@@ -4,8 +4,8 @@
 # The sweep varies the share of attackers from 0 to one half, the attack, and the protocol (none, Raft, PBFT). Each decision
 # is the median of all ten predictions (`quorum: n`), so it needs a majority of honest ones. Two attacks, `targeted` and
 # `sign-flip`, report values far from the truth. With `gradient` (FGSM), an attacker deceives its own predictor. With `alie`,
-# `min-max` and `adaptive`, the attackers know the honest predictions and stay close to them. docs/topics/byzantine-ml.md
-# shows the results. In `byzantine-limit-safety.yaml`, validators violate the protocol itself.
+# `min-max` and `adaptive`, the attackers know the honest predictions and stay close to them. The manual shows the
+# results in docs/topics/byzantine-ml-rules.md. In `byzantine-limit-safety.yaml`, validators violate the protocol itself.
 #
 #     synod run byzantine-limit.yaml -j 2 -o limit.h5
 #     synod plot limit.h5 --kind line --kpi corruption_rate --by attacks.0 --x attacks.0.fraction
