@@ -145,3 +145,19 @@ TEST(the_shipped_study_has_the_capacities_of_its_formulas)
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);
+
+/* Writing these keys explicitly would apply BLS to requests too, so only programs get their values. */
+TEST(bls_for_votes_differs_from_explicit_bls)
+{
+	write_file("bls.yaml",
+		"validators: 4\nprotocol: {kind: jolteon, signatures: aggregate}\nnode: {like: laptop}\n"
+		"workload: {kind: requests, client_timeout: off}\nstop: {items: 5}\n");
+	expect("$SYNOD check bls.yaml --json | tr -d ' \\n'", 0, "\"crypto\":\"bls12-381\"");
+	expect("$SYNOD check bls.yaml --json | tr -d ' \\n'", 0, "\"sign\":\"315us\",\"verify\":\"1.03ms\"");
+	expect("$SYNOD check bls.yaml >printed.yaml && $SYNOD run printed.yaml -q --force -o printed.h5 && "
+		   "$SYNOD run bls.yaml -q --force -o votes.h5 && $SYNOD diff votes.h5 printed.h5",
+		0, "have equal numbers");
+	expect("$SYNOD run bls.yaml -q --set node.crypto=bls12-381 --reuse votes.h5 --force -o all.h5 && "
+		   "$SYNOD diff votes.h5 all.h5",
+		1, "node.verify");
+}
