@@ -385,8 +385,8 @@ void raft_check_quorum(struct node *node)
 	raft->values[node->id] = (uint64_t)node_now(node);
 	sim_time heard = (sim_time)raft_reached(node, raft->values);
 	sim_time timeout = raft_settings_of(node)->election_timeout_ns[0];
-	sim_time silence = node_now(node) - heard, ahead = node_ahead_ns(node);
-	/* Answers may wait for the processor behind clients' requests, for as long as `ahead` was when they arrived. */
+	sim_time silence = node_now(node) - heard, ahead = sim_time_add(node_ahead_ns(node), raft_inbound_wait_ns(node));
+	/* Answers may wait behind clients' requests at the network interface and the processor, for as long as `ahead` was when they arrived. */
 	raft->ahead_ns = silence < timeout || ahead > raft->ahead_ns ? ahead : raft->ahead_ns;
 	if (silence - raft->ahead_ns >= timeout) {
 		/* Thesis 6.2: a leader steps down if an election timeout passes without answers from a majority. */

@@ -87,3 +87,28 @@ TEST(answers_behind_requests_are_not_taken_for_losses)
 		.seconds = 100,
 		.protocol = "raft"});
 }
+
+/* The first requests of the clients fill the leader's inbound link for 1.6 s, which is longer than the timeout. */
+TEST(a_leader_waits_for_answers_behind_a_burst)
+{
+	struct outcome *outcome = run_text(
+		"validators: 5\nprotocol: {kind: raft, heartbeat: 50 ms, election_timeout: [500 ms, 1 s]}\n"
+		"network: {latency: 10 ms, bandwidth: 20 Mbit/s}\n"
+		"workload: {kind: requests, size: 10 kB, clients: 4, outstanding: 100}\nstop: {time: 60 s}\n");
+	const struct overload link = {.n_validators = 5, .mbit_per_s = 20, .size_bytes = 10000};
+	assert_true(kpi(outcome, "leader_changes") == 0);
+	assert_true(kpi(outcome, "throughput_per_s") > .9 * capacity_per_s(&link));
+	outcome_close(outcome);
+}
+
+/* One entry of 50 ms for each round trip would carry fewer than the 200 requests per second that arrive. */
+TEST(a_window_of_one_carries_two_thirds_of_the_link)
+{
+	struct outcome *outcome = run_text(
+		"validators: 3\nprotocol: {kind: raft, window: 1, heartbeat: 20 ms, election_timeout: [200 ms, 400 ms]}\n"
+		"network: {latency: 30 ms, bandwidth: 10 Mbit/s}\n"
+		"workload: {kind: requests, size: 2 kB, arrivals: {kind: regular, rate: 200 /s}}\nstop: {time: 30 s}\n");
+	assert_true(kpi(outcome, "leader_changes") == 0);
+	assert_true(kpi(outcome, "latency_max_s") < .5);
+	outcome_close(outcome);
+}
