@@ -11,7 +11,8 @@ struct link_state {
 	const void *settings;
 	uint8_t *marks; /* MARK_FROM: is shaped; MARK_TO */
 	bool open;
-	bool clients; /* includes messages of clients, and those between gateways and validators */
+	sim_time closed_at; /* the end of its latest window; 0: none has ended */
+	bool clients;       /* includes messages of clients, and those between gateways and validators */
 	struct random_key hits, sizes;
 	const struct node_list *from, *to; /* NULL: all nodes */
 };
@@ -25,6 +26,7 @@ static void change(struct world *world, void *context, bool begins)
 		fault_mark(world, state->to != NULL ? state->to : &everyone, state->marks, MARK_TO);
 	}
 	state->open = begins;
+	state->closed_at = begins ? 0 : world->now;
 	for (uint32_t i = 0; i < (state->clients ? world->n_nodes : world->n_validators); i++) {
 		if ((state->marks[i] & MARK_FROM) != 0 && begins) {
 			world_shape(world, i);
@@ -37,13 +39,13 @@ static void change(struct world *world, void *context, bool begins)
 
 static bool is_on_link(const struct link_state *state, const struct node *from, uint32_t to)
 {
-	return state->open && (state->marks[from->id] & MARK_FROM) != 0 && (state->marks[to] & MARK_TO) != 0;
+	return (state->marks[from->id] & MARK_FROM) != 0 && (state->marks[to] & MARK_TO) != 0;
 }
 
 static bool touches(const struct link_state *state, const struct node *from, uint32_t to, const struct message *copy)
 {
 	bool among = from->id < from->n_validators && to < from->n_validators && copy->class != CLASS_CLIENT;
-	return (among || state->clients) && is_on_link(state, from, to);
+	return state->open && (among || state->clients) && is_on_link(state, from, to);
 }
 
 static bool hits(const struct link_state *state, const struct node *from, uint32_t to, const struct message *copy,
@@ -130,13 +132,21 @@ static sim_time stretched_ns(sim_time way_ns, double factor)
 	return way < 0x1p63 ? (sim_time)(way + .5) : SIM_NEVER;
 }
 
+/* A link stays slow until the last message that it has delayed has arrived. */
 static void slow_foresee(const void *context, const struct node *from, uint32_t to, struct shaping *shaping)
 {
 	const struct link_state *state = context;
 	const struct fault_slow_link *slow = state->settings;
-	if (is_on_link(state, from, to)) {
-		shaping->way_ns = stretched_ns(shaping->way_ns, slow->factor);
-		shaping->delay_ns = sim_time_add(shaping->delay_ns, delay_p999_ns(&slow->delay));
+	if (!is_on_link(state, from, to)) {
+		return;
+	}
+	const sim_time way_ns = stretched_ns(shaping->way_ns, slow->factor), added_ns = delay_p999_ns(&slow->delay);
+	if (state->open) {
+		shaping->way_ns = way_ns;
+		shaping->delay_ns = sim_time_add(shaping->delay_ns, added_ns);
+	} else if (state->closed_at > 0) {
+		const sim_time last_arrival = sim_time_add(state->closed_at, sim_time_add(way_ns, added_ns));
+		shaping->not_before_ns = later_of(shaping->not_before_ns, last_arrival);
 	}
 }
 
@@ -262,7 +272,7 @@ static void reorder_foresee(const void *context, const struct node *from, uint32
 {
 	const struct link_state *state = context;
 	const struct fault_reorder *reorder = state->settings;
-	if (is_on_link(state, from, to) && reorder->probability > 0) {
+	if (state->open && is_on_link(state, from, to) && reorder->probability > 0) {
 		shaping->delay_ns = sim_time_add(shaping->delay_ns, reorder->delay_ns);
 	}
 }

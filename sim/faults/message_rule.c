@@ -393,6 +393,7 @@ struct rule_state {
 	bool *acted;                  /* the same rules record their effect when the sender crashes */
 	int64_t n_matches;
 	bool open;
+	sim_time closed_at; /* the end of its latest window; 0: none has ended */
 	char by[44], begins[36], ends[36];
 };
 
@@ -539,16 +540,21 @@ static bool picks_single_messages(const struct fault_rule *rule)
 	return rule->nth != ANY || rule->view != ANY || rule->term != ANY || rule->instance != ANY || rule->fields.n > 0;
 }
 
-/* A delay of any kind of message makes a link slow. A rule that stops only some kinds still lets replies through. */
+/* A delay of any kind of message makes a link slow, until the last delayed message has arrived. A rule that stops only some kinds still lets replies through. */
 static void foresee(const void *context, const struct node *from, uint32_t to, struct shaping *shaping)
 {
 	const struct rule_state *state = context;
 	const struct fault_rule *rule = state->settings;
-	if (!state->open || picks_single_messages(rule) || !means(from->world, &rule->from, from->id) ||
+	if (picks_single_messages(rule) || !means(from->world, &rule->from, from->id) ||
 		!means(from->world, &rule->to, to)) {
 		return;
 	}
-	if (rule->action == RULE_DELAY) {
+	if (!state->open) {
+		if (rule->action == RULE_DELAY && state->closed_at > 0) {
+			const sim_time last_arrival = sim_time_add(state->closed_at, sim_time_add(shaping->way_ns, rule->delay_ns));
+			shaping->not_before_ns = later_of(shaping->not_before_ns, last_arrival);
+		}
+	} else if (rule->action == RULE_DELAY) {
 		shaping->delay_ns = sim_time_add(shaping->delay_ns, rule->delay_ns);
 	} else if (rule->action == RULE_HOLD && has_kind(rule, MESSAGE_REPLY)) {
 		shaping->not_before_ns = later_of(shaping->not_before_ns, rule->release_ns);
@@ -561,6 +567,7 @@ static void change(struct world *world, void *context, bool begins)
 {
 	struct rule_state *state = context;
 	state->open = begins;
+	state->closed_at = begins ? 0 : world->now;
 	for (uint32_t i = 0; i < world->n_nodes; i++) {
 		const struct node_list *from = &state->settings->from;
 		/* Any validator may become the leader. */

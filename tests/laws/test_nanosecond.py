@@ -29,9 +29,10 @@ def draw_slow_links(rng, protocol, validator, delay_ms):
     fault = rng.choice([{"kind": "slow-link", "delay": added},
                         {"kind": "slow-link", "factor": draw_between(rng, 2, 40)},
                         {"kind": "rule", "action": "delay", "delay": added}])
-    fault |= rng.choice([{}, {}, {"from": "2 s", "until": "6 s"}])
+    fault |= rng.choice([{}, {}, {"from": "2 s", "lasts": f"{draw_between(rng, .05, 4)} s"}])
     inbound, outbound = fault | {"to_nodes": [validator]}, fault | {"from_nodes": [validator]}
-    return rng.choice([[inbound], [inbound, outbound], [fault]] + [[outbound]] * (protocol != "raft"))
+    from_leader = inbound | {"from_nodes": [0]}
+    return rng.choice([[inbound], [from_leader], [inbound, outbound], [fault]] + [[outbound]] * (protocol != "raft"))
 
 
 def busiest_bit_rate(scenario):

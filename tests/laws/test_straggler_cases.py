@@ -80,9 +80,11 @@ class Replies(unittest.TestCase):
             self.assertEqual(latencies_ms(PARCELS | {"faults": [SLOW, fault]})[3], 120, fault)
 
     def test_replies_take_the_fastest_links(self):
-        """Two of the three other validators have fast links to validator 3."""
-        far = {"kind": "slow-link", "from_nodes": [1], "to_nodes": [3], "delay": "300 ms"}
-        self.assertEqual(latencies_ms(PARCELS | {"faults": [SLOW, far]})[3], 60)
+        """Validator 1 is far from all others, so the replies of validators 0 and 2 suffice."""
+        far = {"kind": "slow-link", "from_nodes": [1], "delay": "300 ms"}
+        slow_scorer = {"scorer": {"kind": "mad", "cost": "1 ms"},
+                       "faults": [{"kind": "slow-node", "nodes": [3], "factor": 400}, far]}
+        self.assertEqual(latencies_ms(PARCELS | slow_scorer)[3], 61)
 
     def test_a_rule_holds_replies_back(self):
         """Item 3 arrives at 2 s at the latest."""
