@@ -138,12 +138,37 @@ def series_frame(lines: list[Line]) -> Any:
 
 def aggregate(rule: str | os.PathLike[str] | Callable[..., Any] | Rule, rows: Any, faulty: int | None = None,
               **parameters: Any) -> Any:
-    """Applies an aggregator, built in, in Lua or a function, as `synod eval` does. `parameters` are its own keys.
+    """Apply one aggregator to an array of reports, without simulating a protocol.
 
-    `rows` has a row for each validator, and the result is an array. For single numbers, it is a number. NaN means
-    that it does not decide. If the aggregator has an `interval`, `weights`, `credits` or own KPIs, they are attributes
-    of the result. In a DataFrame, columns such as `score`, `confidence` and `stake` have the meaning that
-    `synod.call("help", "eval")` gives. With a column `item`, aggregators with a memory give a DataFrame of all items.
+    Like the command `synod eval`, this function also accepts the name of a scorer, an attack or a reward rule, and then
+    returns the scores, the falsified reports or the rewards.
+
+    Parameters
+    ----------
+    rule : str, path or callable
+        The name of a built-in aggregator, the path of a Lua script, or a Python function.
+    rows : array-like or DataFrame
+        The reports, with one number or one row for each validator. In a DataFrame, columns such as `score`,
+        `confidence` and `stake` describe the reports, as `synod.call("help", "eval")` explains. A column `item`
+        divides the rows into successive items, for an aggregator with a memory.
+    faulty : int, optional
+        The number of falsified reports to tolerate. The default is (n - 1) // 3 for n reports.
+    **parameters
+        The aggregator's own parameters, such as `before="nnm"`.
+
+    Returns
+    -------
+    float, numpy.ndarray or DataFrame
+        The decision, which is a float for a flat list of numbers, and otherwise an array. NaN means that the
+        aggregator could not decide. If the aggregator also computes an `interval`, `weights`, `credits` or its own
+        KPIs, they are attributes of the decision. For successive items, the result is a DataFrame with a row for each.
+
+    Examples
+    --------
+    >>> synod.aggregate("median", [1.0, 2.0, 100.0])
+    2.0
+    >>> synod.aggregate("mean", [[1, 10], [3, 30]])
+    array([ 2., 20.])
     """
     import numpy
 

@@ -31,11 +31,26 @@ class DrawnFigure(Figure):
 
 
 class Calibration:
-    """The result of `synod.calibrate`. It prints as the program's account.
+    """The result of `synod.calibrate`. Print it to see how well the scenario matches the measurements.
 
-    `values` has the fitted values for the `set` of `synod.run`, and `scenario` is the path of the fitted scenario, or
-    None without a fit. `keys`, `rows` and `errors` are DataFrames in the units of result files. `advice` has the
-    sentences about keys that the rows leave open.
+    The numbers in the DataFrames are in the units of result files, such as seconds.
+
+    Attributes
+    ----------
+    values : dict
+        The fitted value of each key. You can pass this dict to `synod.run` as `set`.
+    scenario : path or None
+        The file of the fitted scenario, or None if nothing was fitted.
+    keys : DataFrame
+        One row for each fitted key, with its value and the range of values that also fit.
+    rows : DataFrame
+        The measured and the simulated value for each row and metric of your table.
+    errors : DataFrame
+        The median and the worst relative error of each metric, for the fitted rows and for those left out.
+    advice : list of str
+        Advice on the keys that the measurements do not determine.
+    text : str
+        The report that the command `synod calibrate` prints.
     """
 
     def __init__(self, found: Mapping[str, Any], scenario: Path | None, drawn: Path | None) -> None:
@@ -53,7 +68,17 @@ class Calibration:
         self._drawn = drawn
 
     def plot(self) -> Figure:
-        """The simulated curves beside the measured points."""
+        """Draw the simulated curves together with the measured points.
+
+        Returns
+        -------
+        Figure
+
+        Raises
+        ------
+        ValueError
+            If no figure was drawn, because `synod.calibrate` was called with `figure=False` or gnuplot is missing.
+        """
         if self._drawn is None:
             raise ValueError("there is no figure: call synod.calibrate with figure=True, and install gnuplot")
         return DrawnFigure(self._drawn)
@@ -80,12 +105,48 @@ def calibrate(scenario: Scenario, to: Any, fit: str | Sequence[str] | Mapping[st
               set: Mapping[str, Any] | None = None, rows: str | Sequence[int] | None = None,
               names: Mapping[str, str] | None = None, output: str | os.PathLike[str] | None = None,
               figure: bool = True, progress: bool | None = None, **more: Any) -> Calibration:
-    """Compares a scenario with the table `to`, a DataFrame or a path, which has columns for keys and for KPIs.
+    """Compare a scenario with measurements of a real system, and optionally fit its settings to them.
 
-    `fit` names the keys to fit; a dict limits their search, as in {"node.receive": ("1 us", "1 ms")}. `rows` are the
-    numbers of the fitted rows, counted from 1 as in the account. `names` gives columns their keys or KPIs. `set`
-    replaces keys of the scenario. `output` names the fitted scenario; the default lasts until Python ends. Other
-    keywords are options of `synod calibrate`, such as `kpi` and `jobs`.
+    Parameters
+    ----------
+    scenario : dict, str, path or Result
+        The scenario, in any form that `synod.run` accepts.
+    to : DataFrame or path
+        The measurements, one per row. Some columns are keys of the scenario, such as `validators`, and the others
+        are measured metrics (KPIs), such as `latency_mean_s`. synod predicts the rows that have no measurement.
+    fit : str, list of str or dict, optional
+        The keys whose values should be fitted. A dict also limits the range of each key, as in
+        `{"node.receive": ("1 us", "1 ms")}`. By default, nothing is fitted.
+    set : dict, optional
+        Settings that override those of the scenario, such as `{"network.loss": 0.01}`.
+    rows : list of int, or str, optional
+        The rows to fit, counted from 1, such as `[1, 3]` or `"1,3,5-7"`. The other rows then test the fit. By default,
+        all rows are fitted, and further fits leave out each row once.
+    names : dict, optional
+        The key or KPI of each column that has another name, as in `{"servers": "validators"}`.
+    output : str or path, optional
+        The YAML file for the fitted scenario. By default, it is temporary, and is deleted when Python exits.
+    figure : bool, default True
+        Draw the figure that `Calibration.plot` returns, if gnuplot is installed.
+    progress : bool, optional
+        Whether to show a progress bar. By default, it is shown in terminals and notebooks.
+    **more
+        Further options of `synod calibrate`, such as `kpi` and `jobs`.
+
+    Returns
+    -------
+    Calibration
+
+    Examples
+    --------
+    A request takes five message delays under PBFT, so a latency of 100 ms implies delays of 20 ms:
+
+    >>> import pandas
+    >>> scenario = {"validators": 4, "protocol": "pbft", "workload": "requests", "stop": {"items": 5},
+    ...             "network": {"latency": "10 ms"}}
+    >>> measured = pandas.DataFrame({"validators": [4, 7], "latency_mean_s": [0.1, 0.1]})
+    >>> synod.calibrate(scenario, measured, fit="network.latency", figure=False).values
+    {'network.latency': '20 ms'}
     """
     if not is_frame(to) and not isinstance(to, (str, os.PathLike)):
         raise TypeError(f"`to` is a DataFrame or the path of a table, but not a {type(to).__name__}")
