@@ -6,7 +6,8 @@ import itertools
 import re
 
 MARK = "\u2063"  # begins each cell of a table, if SYNOD_MARK_CELLS is set
-RECORD = re.compile(rf"(?<=note: ){MARK}(.*?){MARK}")  # the code and the KPIs of a note
+# The code and the KPIs of a note. Like the patterns below, it also matches text that was wrapped to fit a screen.
+RECORD = re.compile(rf"(?:(?<=note: )|(?<=note:\n)){MARK}([^{MARK}]*){MARK}")
 # Places in a scenario that Python wrote, and the lines that quote it.
 PLACE = re.compile(r"^standard input(?::\d+)*: (.*\n)(?: +\d+ \|.*\n +\|.*\n)?", re.MULTILINE)
 FRAME = re.compile(r"^(synod: |--set .*?: (?=error: |note: )|--set .*?: )?(error: |note: )?")
@@ -22,9 +23,9 @@ OPTION = re.compile(r"(?<![\w'\"=-])--([a-z][a-z-]*)(?![\w-])"
                     r"(?:[ =]([\w.]+=[\w.]*\w|[A-Z][A-Z.:]*[A-Z]\b|[A-Z]\b|\d+\b|\w+[._][\w.]*\w|[\w.,-]+(?=`)))?")
 # Whole command lines, rows of tables, the long settings below them, the commands that a user has to review, and
 # the user's own claims.
-VERBATIM = re.compile(rf"(`synod [^`]*`|^(?:{MARK}|\(\d+\)  ).*|(?<=--allow-external)(?:\n  .*)+"
-                      r"|^(?:supported|contradicted|undecided): .*)", re.MULTILINE)
-LIST = re.compile(r"`synod (list|help) ([^`]+)`")
+VERBATIM = re.compile(rf"(`synod\s[^`]*`|^{MARK}.*|^\(\d+\)  .*(?:\n  .*)*|(?<=--allow-external)(?:\n  .*)+"
+                      r"|^(?:supported|contradicted|undecided): .*(?:\n\S.*)*)", re.MULTILINE)
+LIST = re.compile(r"`synod\s+(list|help)\s+([^`]+)`")
 
 
 def keyword(found: re.Match[str]) -> str:
@@ -42,7 +43,8 @@ def keyword(found: re.Match[str]) -> str:
 
 def reworded(text: str) -> str:
     """Names Python's keywords and calls in place of the options and commands of the command line."""
-    text = RECORD.sub("", text).replace("`synod run --reuse`", "`reuse=`")
+    text = RECORD.sub("", text)
+    text = re.sub(r"`synod\s+run\s+--reuse`", "`reuse=`", text)
     text = LIST.sub(lambda found: '`synod.call("' + '", "'.join([found[1], *found[2].split()]) + '")`', text)
     parts = VERBATIM.split(text)
     return "".join(part if at % 2 else OPTION.sub(keyword, part) for at, part in enumerate(parts))

@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
 """What a user of a notebook sees: tables, figures, signatures, and the advice after typical mistakes."""
 import inspect
+import os
 import pydoc
 import re
 import warnings
 from pathlib import Path
+from unittest import mock
 
 from common import SMALL, Case, main, readings, synod
 
@@ -97,6 +99,30 @@ class Notebooks(Case):
                          ["protocol", "pbft", "raft", "raft - pbft"])
         self.assertIn("full=True", repr(statistics))
         self.assertNotIn("<b>", synod.run(readings(SOURCES.assign(truth=1.25), unit="<b>"))._repr_html_())
+
+    def test_a_result_fits_the_screen_and_prints_in_full(self):
+        result = synod.run("three-attacks", {"stop.items": 10}, replications=2)
+        for width in 70, 110:
+            with mock.patch.dict(os.environ, COLUMNS=str(width)):
+                lines = repr(result).splitlines()
+            self.assertIn(max(map(len, lines)), range(width - 20, width + 1))
+            self.assertRegex(lines[0], "^protocol .* scorer .* mae ")
+            self.assertRegex(lines[18], "^pbft +gradient +classifier ")
+        page = result._repr_html_()
+        self.assertEqual((page.count("<table>"), len(rows_of(page))), (1, 19))
+        self.assertLess(page.index("<table>"), page.index("<pre"))
+        self.assertRegex(str(result), r"(?m)^protocol .* bytes/item")
+        self.assertNotIn("bytes/item", page)
+
+    def test_a_narrow_screen_shows_notes_once_and_without_their_records(self):
+        with self.assertWarns(synod.Note):
+            result = synod.run(SMALL, faults=[{"kind": "crash", "nodes": [3], "from": "1 h"}])
+        self.assertNotIn("note:", repr(result))
+        for width in 14, 40:
+            with mock.patch.dict(os.environ, COLUMNS=str(width)):
+                shown = repr(synod.open(result))
+            self.assertRegex(shown, r"note:\s+faults\.0")
+            self.assertNotIn("late-part", shown)
 
     def test_an_opened_result_without_its_data_shows_its_summary(self):
         synod.run(readings(SOURCES.assign(truth=1.25)), output="r.h5")
