@@ -10,7 +10,7 @@ from typing import Any
 
 from .figure import Figure
 from .frames import is_frame, settings_text
-from .program import options, scratch_name, several, shows_progress, start
+from .program import SEED_IN_SET, options, refuse_sklearn_keywords, scratch_name, several, shows_progress, start
 from .scenario import Scenario, Writer, arguments
 
 
@@ -148,6 +148,7 @@ def calibrate(scenario: Scenario, to: Any, fit: str | Sequence[str] | Mapping[st
     >>> synod.calibrate(scenario, measured, fit="network.latency", figure=False).values
     {'network.latency': '20 ms'}
     """
+    refuse_sklearn_keywords(more, random_state=SEED_IN_SET)
     if not is_frame(to) and not isinstance(to, (str, os.PathLike)):
         raise TypeError(f"`to` is a DataFrame or the path of a table, but not a {type(to).__name__}")
     folder = Path(scratch_name(""))

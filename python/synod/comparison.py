@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, fields
 from typing import Any
 
-from .program import Text, options, several, shows_progress, start
+from .program import Text, options, refuse_sklearn_keywords, several, shows_progress, start
 from .result import Result
 
 
@@ -168,6 +168,7 @@ def verify(result: str | os.PathLike[str], *, sample: int | None = None,
     >>> synod.verify(result, sample=2).passed
     True
     """
+    refuse_sklearn_keywords(more, random_state="")
     progress = shows_progress() if progress is None else progress
     if isinstance(where, tuple):  # `options` takes a pair for a range
         where = list(where)

@@ -31,6 +31,14 @@ def mistakes():
         (lambda: run(SMALL, network={"latency": 20}), "20 means 20 seconds; write `20 ms`"),
         (lambda: run(SMALL, network={"bandwidth": 100}), "100 means 100 bit/s.*`100 Mbit/s`"),
         (lambda: run(SMALL, validator=7, protocoll="raft"), "unknown key `protocoll`: did you mean `protocol`"),
+        (lambda: run(SMALL, n_jobs=2), "`n_jobs`: did you mean `jobs`"),
+        (lambda: run(SMALL, random_state=2), "`random_state`: did you mean `seed`"),
+        (lambda: synod.study(SOURCES, random_state=2), "`random_state`: did you mean `seed`"),
+        (lambda: synod.explore(SMALL, n_jobs=2), "`n_jobs`: did you mean `jobs`"),
+        (lambda: synod.verify(result, n_jobs=2), "`n_jobs`: did you mean `jobs`"),
+        (lambda: synod.calibrate(SMALL, SOURCES, n_jobs=2), "`n_jobs`: did you mean `jobs`"),
+        (lambda: synod.effect(SMALL, random_state=2), '`random_state`: did you mean `set={"seed"'),
+        (lambda: synod.trace(SMALL, random_state=2), '`random_state`: did you mean `set={"seed"'),
         (lambda: run(SMALL, validators=[4, 7]), "validators.*list.*sweep"),
         (lambda: run(SMALL, record={"series"}), "cannot contain a set: write a list"),
         (lambda: run(SOURCES), 'scenario is a dict, such as {"workload".*not a DataFrame'),
@@ -203,6 +211,10 @@ class Notebooks(Case):
         for name in set(shown) - {"call"}:
             self.assertLessEqual(set(re.findall(r"\w+", shown[name])),
                                  set(inspect.signature(functions[name]).parameters), name)
+
+    def test_completion_offers_only_the_public_names(self):
+        self.assertEqual({name for name in dir(synod) if not name.startswith("__")}, set(synod.__all__))
+        self.assertIs(synod.result.Result, synod.Result)
 
     def test_a_scenario_may_be_a_text_and_the_version_is_known(self):
         self.assertEqual(len(synod.run("validators: 4\nprotocol: pbft\nworkload: requests", {"stop.items": 2}).runs), 1)
