@@ -15,6 +15,8 @@ test('guides/benchmarks', find_program('test_benchmarks.py'), args: [meson.proje
   timeout: 120)
 test('guides/real_systems', find_program('test_real_systems.py'), args: [meson.project_source_root(), synod],
   suite: 'guides', timeout: 120)
+test('guides/demo', find_program('test_demo.py'), args: [meson.project_source_root(), synod], suite: 'guides',
+  timeout: 600)
 # The manual as a whole: links, figures, and the pages that are generated.
 test('guides/pages', find_program('test_pages.py'), args: meson.project_source_root(), suite: 'guides')
 test('guides/schema', find_program('test_schema.py'), args: [meson.project_source_root(), synod], suite: 'guides',
