@@ -7,7 +7,7 @@ import inspect
 import re
 
 import synod
-from common import Case, main
+from common import DOCS, Case, main
 
 WITH_EXAMPLES = {"run", "open", "call", "explore", "trace", "calibrate", "diff", "verify", "study", "rule", "aggregate",
                  "predictor", "Result.table", "Result.stats", "Result.plot", "Result.check_claims"}
@@ -50,6 +50,12 @@ class Docstrings(Case):
     def test_all_fields_are_described(self):
         for owner in filter(dataclasses.is_dataclass, public().values()):
             self.assertEqual(described(owner, "Attributes"), [field.name for field in dataclasses.fields(owner)])
+
+    def test_the_site_lists_each_public_name_and_begins_with_run(self):
+        page = (DOCS.parent / "tools/site/package.rst").read_text()
+        listed = re.findall(r"^(?:\.\. (?:auto\w+|data):: | {10})(\w+)", page, re.MULTILINE)
+        self.assertEqual(listed[0], "run")
+        self.assertCountEqual(listed, synod.__all__)
 
     def test_the_examples_print_what_they_show(self):
         for name, member in public().items():

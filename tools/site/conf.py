@@ -6,13 +6,16 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 project = "synod"
 release = os.environ["SYNOD_VERSION"]
-extensions = ["myst_parser", "sphinx.ext.autodoc", "sections"]
+extensions = ["myst_parser", "sphinx.ext.autodoc", "sphinx.ext.napoleon", "sections"]
 exclude_patterns = ["scenarios"]
 myst_heading_anchors = 4
 default_role = "code"
 smartquotes = False  # options begin with two hyphens
 autodoc_member_order = "bysource"
-autodoc_typehints = "signature"
+autodoc_typehints = "none"  # the docstrings give the types in words
+napoleon_google_docstring = False
+napoleon_use_ivar = True
+napoleon_use_rtype = False
 highlight_language = "none"
 html_theme = "furo"
 html_title = f"synod {release}"
