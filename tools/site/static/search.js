@@ -1,7 +1,7 @@
 /* Answers the question in the page's address with the best pages of the manual, each with its best section. The ranking is
  * BM25F, so a page need not have every word of the question. sections.py writes the text, and the table of synonyms. Lunr
  * supplies the stemmer and the usual stop words. */
-/* global lunr, sections, synonyms */
+/* global definitions, lunr, sections, synonyms */
 "use strict";
 
 const N_SHOWN = 20;
@@ -170,6 +170,21 @@ function search(question) {
 	return hits.sort((a, b) => b.total - a.total).slice(0, N_SHOWN);
 }
 
+/* A name in Python keeps its dots, so that `synod.run` differs from the command `synod run`. */
+function termOf(text) {
+	const name = text.trim().match(/^(\w+(?:\.\w+)+)(?:\(\))?$/);
+	return name === null ? stemsOf(wordsOf(text)).join(" ") : name[1];
+}
+
+/* If the question is just a term of the glossary or a name of the Python package, its definition is the best answer. */
+function definitionsOf(question) {
+	const asked = termOf(question);
+	return definitions.flatMap((entry) => {
+		const heading = entry.terms.find((term) => asked !== "" && termOf(term) === asked);
+		return heading === undefined ? [] : [{ ...entry, heading }];
+	});
+}
+
 function add(parent, tag, textContent) {
 	return parent.appendChild(Object.assign(document.createElement(tag), { textContent }));
 }
@@ -177,7 +192,9 @@ function add(parent, tag, textContent) {
 const question = new URLSearchParams(location.search).get("q") || "";
 const answers = document.getElementById("answers");
 document.getElementById("question").value = question;
-for (const found of search(question)) {
+const defined = definitionsOf(question);
+const others = search(question).filter((hit) => !defined.some((entry) => entry.link === hit.link));
+for (const found of [...defined, ...others]) {
 	const title = found.heading === found.page ? found.page : `${found.page}: ${found.heading}`;
 	add(add(answers, "h2", ""), "a", title).href = found.link;
 	add(answers, "p", found.text.length > EXCERPT_LENGTH ? `${found.text.slice(0, EXCERPT_LENGTH)}…` : found.text);
