@@ -11,6 +11,7 @@ import sys
 os.chdir(sys.argv[1])
 pages = ["README.md", "CONTRIBUTING.md"] + sorted(glob.glob("docs/**/*.md", recursive=True))
 faults = []
+CONTENTS = "docs/topics/README.md"  # the sidebar of the site is made from this page
 
 
 def read(path):
@@ -54,8 +55,9 @@ titles = {}
 for page in pages[2:]:
 	folder = os.path.dirname(page.removesuffix("/README.md"))
 	index = "README.md" if folder in ("docs", "docs/guide") else folder + "/README.md"
-	if (index, page) not in links:
-		faults.append("%s: %s does not link to it" % (page, index))
+	for listing in sorted({index, CONTENTS} - {page}):
+		if (listing, page) not in links:
+			faults.append("%s: %s does not link to it" % (page, listing))
 	first = titles.setdefault(read(page).partition("\n")[0], page)
 	if first != page:
 		faults.append("%s: %s has the same title" % (page, first))

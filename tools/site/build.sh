@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the manual's site with Sphinx. A broken link, or a page that the navigation lacks, is an error.
+# Builds the manual's site with Sphinx. A broken link, or a page that is missing from docs/topics/README.md, is an error.
 #
 #   sh tools/site/build.sh SYNOD FOLDER      from the top folder
 set -eu
@@ -10,8 +10,7 @@ pages=$(mktemp -d)
 trap 'rm -rf "$pages"' EXIT
 
 cp -r docs CONTRIBUTING.md LICENSE tools/site/* "$pages"
-cat README.md tools/site/navigation.md >"$pages/index.md"
-rm "$pages/navigation.md"
+cp README.md "$pages/index.md"
 cp /usr/share/javascript/lunr/lunr.min.js "$pages/static"
 # The source files to which pages link.
 grep -rhoE '\]\((\.\./)+[a-z]+/[^)#]*\.(c|h|lua|yaml)\)' docs | sed -E 's/^..(\.\.\/)+//; s/\)$//' | sort -u |
@@ -22,12 +21,14 @@ find "$pages/docs" -name '*.ipynb' | while read -r notebook; do
 done
 find "$pages/docs" -name '*.ipynb' -exec python3 -m nbconvert --log-level ERROR --to markdown {} +
 find "$pages" -name '*.md' -exec sed -i 's/\.ipynb)/-notebook.md)/g; s/^\(...\)csv\( .*\)\?$/\1text/' {} +
-# In the sidebar, a folder's README.md folds the pages of this folder to which it links.
-find "$pages/docs" -name README.md | while read -r index; do
-	below=$(grep -oE '\]\([a-z][^):#]*\.md' "$index" | cut -c 3- | awk '!seen[$0]++')
-	# shellcheck disable=SC2016 # backquotes are Markdown
-	printf '\n```{toctree}\n:hidden:\n%s\n```\n' "$below" >>"$index"
-done
+# The sidebar repeats the table of contents. It adds the two pages that only the site has, each after its introduction.
+awk '
+	BEGIN { print "\n```{toctree}\n:hidden:\ndocs/topics/README" }
+	sub(/^## /, "") { print "```\n\n```{toctree}\n:hidden:\n:caption: " $0 }
+	/^(-|[0-9]+\.) / && match($0, /\([^()]*\.md\)$/) { print "docs/topics/" substr($0, RSTART + 1, RLENGTH - 2) }
+	/\(\.\.\/guide\/python\.md\)$/ { print "package" }
+	/\(trace\.md\)$/ { print "player" }
+	END { print "```" }' "$pages/docs/topics/README.md" >>"$pages/index.md"
 mkdir "$pages/extra"
 "$synod" trace scenarios/trace-view-change.yaml -o "$pages/extra/run.html" >/dev/null
 
