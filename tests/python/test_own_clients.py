@@ -57,14 +57,39 @@ def accuracy_of(module, rows):
     return (module(X[rows]).argmax(1) == Y[rows]).double().mean().item()
 
 
+# Two more kinds of local training, which continue the examples of the manual: Adam with a state that lasts between
+# rounds, and clipped updates with noise.
+VARIANTS = """
+def local_adam(module, loader, context):
+    optimiser = context.memory.setdefault("adam", torch.optim.Adam(module.parameters(), lr=0.01, eps=1e-4))
+    for x, y in loader:
+        optimiser.zero_grad()
+        nn.functional.cross_entropy(module(x), y).backward()
+        optimiser.step()
+
+def clipped(module, loader, context, bound=1.0, sigma=0.01):
+    fit(module, loader, context)
+    with torch.no_grad():
+        pairs = list(zip(module.parameters(), context.weights))
+        norm = sum((new - old).square().sum() for new, old in pairs).sqrt()
+        for new, old in pairs:
+            new.copy_(old + (new - old) * min(1, bound / norm) + sigma * bound * torch.randn_like(new))
+
+models = [synod.torch_model(net, loaders, test=test, fit=one, name=one.__name__)
+          for one in (local_adam, clipped)]
+variants = synod.run(scenario, sweep={"workload.model": models})
+"""
+
+
 class Manual(Case):
     def test_its_examples_are_short_and_give_the_numbers_of_a_plain_loop(self):
         names = {"__name__": "__main__"}
         for code in re.findall(r"^```python\n(.*?)^```", (DOCS / "topics/pytorch.md").read_text(), re.M | re.S):
             self.assertLessEqual(code.count("\n"), 15)
             exec(code, names)
+        exec(VARIANTS, names)
         self.assertAlmostEqual(names["accuracy"].item(), names["result"].runs["accuracy"][0], 12)
-        net, loaders, compared = names["net"], names["loaders"], names["compared"]
+        net, loaders = names["net"], names["loaders"]
         first = {name: part.clone() for name, part in net.state_dict().items()}
         adams = [torch.optim.Adam(net.parameters(), .01, eps=1e-4) for _ in loaders]
 
@@ -82,12 +107,13 @@ class Manual(Case):
                 for part, numbers in zip(net.parameters(), sent.split([one.numel() for one in net.parameters()])):
                     part.detach().copy_(numbers.view_as(part) + .01 * torch.randn(part.shape))
 
-        for run, method, seed, accuracy in compared.runs[["run", "workload.model", "seed", "accuracy"]].values:
-            net.load_state_dict(first)
-            truth = federate(net.train(), list(first), functools.partial(local, method), [200] * 7, 20, seed)
-            print(f"{method}: accuracy {accuracy:.3f}, distance {distance(compared.model(run), truth):.2g}")
-            self.assertLess(distance(compared.model(run), truth), 1e-5, method)
-            self.assertGreater(accuracy, .7)
+        for compared in names["compared"], names["variants"]:
+            for run, method, seed, accuracy in compared.runs[["run", "workload.model", "seed", "accuracy"]].values:
+                net.load_state_dict(first)
+                truth = federate(net.train(), list(first), functools.partial(local, method), [200] * 7, 20, seed)
+                print(f"{method}: accuracy {accuracy:.3f}, distance {distance(compared.model(run), truth):.2g}")
+                self.assertLess(distance(compared.model(run), truth), 1e-5, method)
+                self.assertGreater(accuracy, .7)
 
 
 class Meaning(Case):
