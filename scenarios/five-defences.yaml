@@ -1,4 +1,12 @@
 # Which defence has the smallest error, without an attack, under simple attacks, and against attackers who know it?
+#
+# Each defence consists of an aggregator, which combines the predictions, and optionally a scorer, which first rejects
+# suspicious ones. `zip` lists these pairs column by column. The first pair, the plain mean, is the baseline.
+#
+# Every pair meets four kinds of attackers. `honest` ones change nothing, and `random` and `targeted` are the simple
+# attacks. `adaptive` attackers know the defence, and search for the values that move the decision the most.
+#
+# The claims at the end are hypotheses that synod tests against the runs. `mae` is the mean absolute error in kg.
 title: Defences against three attackers in ten
 validators: 10
 protocol: {kind: pbft, batch_delay: 50 ms}   # larger batches are quicker to simulate
@@ -12,7 +20,7 @@ sweep:
     - {kind: honest, count: 3}
     - {kind: random, count: 3}
     - {kind: targeted, count: 3}
-    - {kind: adaptive, count: 3, search: quick, reach: 1000}   # the plain mean's error grows with `reach`
+    - {kind: adaptive, count: 3, search: quick, reach: 1000}   # a larger `reach` hurts the plain mean more
 zip:
   aggregator: [mean, mean,       median, median,     krum, mean]
   scorer:     [none, classifier, none,   classifier, none, learned]

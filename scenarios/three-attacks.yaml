@@ -1,4 +1,9 @@
 # Does consensus or an ML scorer protect a decision from three Byzantine validators in ten?
+#
+# Ten validators each predict the weight of a parcel, and the mean of their predictions is the decision. The sweep tries
+# every combination of three protocols, three attacks and two scorers. `random` attackers send arbitrary weights,
+# `targeted` ones inflate the weights of heavy parcels, and `gradient` ones perturb the input of their model with the
+# fast gradient sign method (FGSM).
 validators: 10
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
 workload: {kind: dimweight, quorum: n}    # all validators predict each parcel's weight in kg

@@ -1,4 +1,10 @@
 # What does consensus buy if the attackers of `three-attacks` tell different validators different things?
+#
+# Validators 0, 1 and 2 attack in two ways. They send falsified predictions to some validators and true ones to the
+# others. They are also the first leaders of Raft and PBFT, and send conflicting proposals (equivocation).
+#
+# The claims at the end are hypotheses that synod tests against the runs. `divergence` is the fraction of parcels that
+# two honest validators decided differently, and `mae` is the mean absolute error of the decisions in kg.
 title: Three protocols under equivocation
 validators: 10
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
@@ -6,8 +12,8 @@ workload: {kind: dimweight, quorum: n}
 aggregator: mean
 scorer: classifier
 attacks:
-  - {kind: gradient, nodes: [0, 1, 2], heard_by: half}   # only half of the validators get the false predictions
-  - {kind: equivocate, nodes: same}                      # the first leaders also send conflicting proposals
+  - {kind: gradient, nodes: [0, 1, 2], heard_by: half}   # half of the honest validators get the falsified values
+  - {kind: equivocate, nodes: same}                      # the same attackers send conflicting proposals
 stop: {items: 50}
 replications: 10
 sweep:
