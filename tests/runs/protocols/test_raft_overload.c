@@ -98,6 +98,7 @@ TEST(a_leader_waits_for_answers_behind_a_burst)
 	const struct overload link = {.n_validators = 5, .mbit_per_s = 20, .size_bytes = 10000};
 	assert_true(kpi(outcome, "leader_changes") == 0);
 	assert_true(kpi(outcome, "throughput_per_s") > .9 * capacity_per_s(&link));
+	assert_true(kpi(outcome, "throughput_per_s") < 1.02 * capacity_per_s(&link)); /* no follower is left behind */
 	outcome_close(outcome);
 }
 
