@@ -1,6 +1,7 @@
 #include "curves.h"
 
 #include "user_axes.h"
+#include "usual_series.h"
 
 #include "base/memory.h"
 #include "base/sort_order.h"
@@ -679,7 +680,7 @@ enum figure_outcome curves_draw(
 	struct plot plot;
 	plot_measure(&plot, curves->job->request, &page);
 	page.top_pt += curves_notes_pt(curves, &plot);
-	if (!plot_begin(&plot, curves->job->request, curves->job->name, &page, error)) {
+	if (!curves_begin_plot(curves, &plot, &page, error)) {
 		free(own);
 		return FIGURE_FAILED;
 	}
@@ -699,7 +700,7 @@ enum figure_outcome curves_draw(
 	}
 	free(own);
 	theories_log(&curves->theories, curves->job->request->log);
-	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
+	return curves_end_plot(curves, &plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
 }
 
 bool curves_choose_x(struct curves *curves, struct results_error *error)

@@ -55,6 +55,7 @@ enum spread {
 struct curves {
 	enum spread spread;
 	struct figure_job *job;
+	struct usual_series *usual; /* see usual_series.h; NULL: no KPIs are added */
 	struct layout layout;
 	const struct table_schema *schema; /* of curves_read */
 	struct sample *samples;            /* of a table; NULL if the figure only uses the table of runs */

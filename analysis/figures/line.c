@@ -3,6 +3,7 @@
 #include "curves.h"
 #include "runs/study_keys.h"
 #include "sweep_subjects.h"
+#include "usual_series.h"
 
 #include <math.h>
 #include <string.h>
@@ -13,7 +14,7 @@
 static size_t add_subjects(const struct figure_job *job, const char *first)
 {
 	const char *subjects[SUBJECTS_MAX];
-	const size_t n_subjects = request_allows_more_panels(job->request) ? sweep_subjects(job->frame, subjects) : 0;
+	const size_t n_subjects = sweep_subjects(job->frame, subjects);
 	size_t n_rows = 1;
 	for (size_t i = 0; i < n_subjects && n_rows < CURVES_KPIS; i++) {
 		if (strcmp(subjects[i], first) != 0) {
@@ -100,12 +101,23 @@ static enum figure_outcome draw_scatter(
 	return figure_scatter.draw(&own, error);
 }
 
-static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
+static enum figure_outcome draw_lines(struct figure_job *job, bool adds_kpis, struct results_error *error)
 {
 	struct curves *curves = job->curves;
 	const char *kpi = job_main_kpi(job);
 	curves->kpis[0] = job_kpi(job, kpi);
-	if (curves->kpis[0] == NULL) {
+	theories_init(&curves->theories, job->frame, job->request->theory, kpi);
+	if (!curves_place(curves, adds_kpis ? add_subjects(job, kpi) : 1, error)) {
+		return FIGURE_NOTHING;
+	}
+	return draw_curves(curves, job->request->logarithmic, error);
+}
+
+static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
+{
+	struct curves *curves = job->curves;
+	const char *kpi = job_main_kpi(job);
+	if (job_kpi(job, kpi) == NULL) {
 		return job_refuse_kpi(kpi, error);
 	}
 	if (!curves_choose_x(curves, error)) {
@@ -114,9 +126,11 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	if (has_no_lines(job->frame, (size_t)curves->x)) {
 		return draw_scatter(job, (size_t)curves->x, kpi, error);
 	}
-	theories_init(&curves->theories, job->frame, job->request->theory, kpi);
-	return curves_place(curves, add_subjects(job, kpi), error) ? draw_curves(curves, job->request->logarithmic, error)
-															   : FIGURE_NOTHING;
+	const char *subjects[SUBJECTS_MAX];
+	if (request_allows_more_panels(job->request) && sweep_subjects(job->frame, subjects) > 0) {
+		return draw_with_added_kpis(job, draw_lines, error);
+	}
+	return draw_lines(job, false, error);
 }
 
 const struct figure_kind figure_line = {

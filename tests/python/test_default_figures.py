@@ -102,6 +102,21 @@ class Subjects(Case):
         for option in {"kpi": "corruption_rate"}, {"ylabel": "errors"}, {"height": "6 cm"}, {"yrange": (0, 100)}:
             self.assertEqual(series(result.plot("line", **option)), ["corrupted decisions (%)"])
 
+    def test_the_usual_series_stay_if_an_added_kpi_splits_the_curves(self):
+        """The latency depends neither on the size of signatures nor on the aggregator, but the added KPIs do."""
+        sizes = synod.run({"workload": "requests", "stop": {"items": 10}},
+                          sweep={"validators": [4, 7, 10], "protocol": ["raft", "pbft"],
+                                 "node.signature_size": ["32 B", "1 kB"]})
+        errors = synod.run({**PARCELS, "record": ["series"], "stop": {"time": "3 s"},
+                            "attacks": [{"kind": "random", "count": 2}]},
+                           sweep={"protocol": ["raft", "pbft"], "aggregator": ["mean", "median"]})
+        for result, kind, added in (sizes, "line", "traffic per item"), (errors, "series", "mean absolute error"):
+            with self.subTest(kind):
+                usual = result.plot(kind, height="15 cm").data  # with this option, no KPI is added
+                self.assertEqual(set(usual["group"]) - {""}, {"raft", "pbft"})
+                self.assertTrue(result.plot(kind).data[usual.columns][:len(usual)].equals(usual))
+                self.expect(result, [kind], added)
+
     def test_an_overload_shows_the_throughput(self):
         result = synod.run({**PARCELS, "validators": 4, "node": {"like": "board", "verify": "5 ms"},
                             "stop": {"time": "2 s"}, "attacks": [{"kind": "random", "count": 1}]},
