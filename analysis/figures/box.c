@@ -2,6 +2,7 @@
 #include "base/memory.h"
 #include "figure_job.h"
 #include "statistics/estimates.h"
+#include "sweep_subjects.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -351,10 +352,19 @@ static void assign_keys(struct layout *layout, const struct figure_job *job)
 	layout_finish(layout);
 }
 
-static enum figure_outcome boxes_draw(
-	struct boxes *boxes, struct figure_job *job, double *scratch, struct results_error *error)
+/* Boxes have room for only one KPI. A comment in the script lists the KPIs that the sweep is about, so that the Python package
+ * can choose another default figure. */
+static void list_omitted_subjects(struct plot *plot, const struct figure_job *job)
 {
-	const struct axis *axes = boxes->layout.axes, *x = &axes[AXIS_X], *panels = &axes[AXIS_PANEL];
+	const char *subjects[SUBJECTS_MAX];
+	const size_t n = request_allows_more_panels(job->request) ? sweep_subjects(job->frame, subjects) : 0;
+	for (size_t i = 0; i < n; i++) {
+		fprintf(plot->names, "# omitted: %s\n", subjects[i]);
+	}
+}
+
+static void choose_range_if_all_unbounded(struct boxes *boxes)
+{
 	for (size_t i = 0; i < boxes->kpi->pivot.n && boxes->least > boxes->largest; i++) {
 		if (boxes->kpi->pivot.cells[i].worst == WORST_UNBOUNDED) { /* no other value needs the axis */
 			boxes->least = 0;
@@ -362,6 +372,13 @@ static enum figure_outcome boxes_draw(
 			boxes->log_y = false;
 		}
 	}
+}
+
+static enum figure_outcome boxes_draw(
+	struct boxes *boxes, struct figure_job *job, double *scratch, struct results_error *error)
+{
+	const struct axis *axes = boxes->layout.axes, *x = &axes[AXIS_X], *panels = &axes[AXIS_PANEL];
+	choose_range_if_all_unbounded(boxes);
 	if (boxes->least > boxes->largest) {
 		return job_refuse(error, "no replication has a value in all averaged settings: select one with --where");
 	}
@@ -405,6 +422,7 @@ static enum figure_outcome boxes_draw(
 	if (!plot_begin(&plot, job->request, job->name, &page, error)) {
 		return FIGURE_FAILED;
 	}
+	list_omitted_subjects(&plot, job);
 	double range = boxes->largest - boxes->least;
 	range = range > PLOT_EPSILON * fabs(boxes->largest) ? range : fmax(fabs(boxes->largest), 1) * 0.1;
 	double bottom = boxes->least - 0.06 * range;

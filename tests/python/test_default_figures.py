@@ -102,6 +102,13 @@ class Subjects(Case):
         for option in {"kpi": "corruption_rate"}, {"ylabel": "errors"}, {"height": "6 cm"}, {"yrange": (0, 100)}:
             self.assertEqual(series(result.plot("line", **option)), ["corrupted decisions (%)"])
 
+    def test_a_size_with_two_values_shows_the_traffic_without_a_kind(self):
+        result = synod.run(SMALL, sweep={"node.signature_size": ["32 B", "1 kB"]})
+        self.expect(result, [None], "traffic per item")
+        self.assertEqual(result.plot(kpi="latency_mean_s").svg, result.plot("box", kpi="latency_mean_s").svg)
+        plain = synod.run(SMALL, sweep={"protocol": ["raft", "pbft"]})
+        self.assertEqual(plain.plot().svg, plain.plot("box").svg)
+
     def test_the_usual_series_stay_if_an_added_kpi_splits_the_curves(self):
         """The latency depends neither on the size of signatures nor on the aggregator, but the added KPIs do."""
         sizes = synod.run({"workload": "requests", "stop": {"items": 10}},
