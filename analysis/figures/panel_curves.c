@@ -263,13 +263,19 @@ static size_t count_above(const struct own_panel *panel, const struct plot *plot
 {
 	const struct panel_curve *own = &panel->curves[curve_i];
 	size_t n = 0, style = own->style;
+	struct panel of_markers = panel->axes;
+	if (panel->chooses_x_scale && of_markers.log_x) { /* sizes are in the data, which must not depend on this choice */
+		of_markers.log_x = false;
+		of_markers.x_min = panel->linear_x.low;
+		of_markers.x_max = panel->linear_x.high;
+	}
 	for (const struct panel_curve *other = own + 1; other < panel->curves + panel->n_curves && n < NESTED_MAX;
 		 other++) {
 		bool covers = line && other->style != style && other->dash == 0 &&
 			are_near(&panel->axes, plot, &own->spots[i], &other->spots[i], 1) &&
 			are_near(&panel->axes, plot, &own->spots[i - 1], &other->spots[i - 1], 1);
 		for (size_t k = 0; !line && !covers && k < panel->layout.axes[AXIS_X].n; k++) {
-			covers = are_near(&panel->axes, plot, &own->spots[i], &other->spots[k], MARKER_PT / 2);
+			covers = are_near(&of_markers, plot, &own->spots[i], &other->spots[k], MARKER_PT / 2);
 		}
 		if (covers) {
 			style = other->style;

@@ -43,12 +43,14 @@ struct own_panel {
 	bool x_is_kpi, x_is_named, x_counts_attackers;
 	size_t baseline; /* the place of `than` on AXIS_TINT; SIZE_MAX: the panel shows no differences */
 	bool hides_zeros, skips_counts;
-	bool chooses_scale; /* y becomes logarithmic if its values need it */
+	bool chooses_scale;   /* y becomes logarithmic if its values need it */
+	bool chooses_x_scale; /* the same for x; a range or mark along x may need a linear axis */
 	struct bounds bounds;
 	const char *unbound; /* why its bound is not drawn, or NULL */
 	struct panel_curve curves[CURVES_MAX];
 	size_t n_curves;
 	struct panel axes;
+	struct figure_range linear_x; /* the range that x has if it is linear */
 	double tic_room;
 };
 

@@ -35,10 +35,25 @@ static bool is_default_label(const struct frame *frame, const char *kpi, const c
 		strcmp(label, quantity_describe(frame_column(frame, kpi), 1).axis) == 0;
 }
 
+/* Returns true if the label belongs to the nodes of a fault. Below "nodes", the list [3] would read as three nodes. */
+static bool is_label_of_faulty_nodes(const struct frame *frame, const char *label)
+{
+	for (size_t f = 0; f < frame->n_factors && strcmp(label, "nodes") == 0; f++) {
+		const struct factor *factor = &frame->factors[f];
+		if (!factor->renamed && strcmp(factor->label, label) == 0 && strstr(factor->key, "faults.") == factor->key) {
+			return true;
+		}
+	}
+	return false;
+}
+
 const char *axis_text(const struct frame *frame, const char *label, char out[AXIS_TEXT_BYTES])
 {
 	if (frame == NULL || label == NULL) {
 		return label;
+	}
+	if (is_label_of_faulty_nodes(frame, label)) {
+		return "affected nodes (IDs)";
 	}
 	const char *prefix = strncmp(label, DIFFERENCE, strlen(DIFFERENCE)) == 0 ? DIFFERENCE : "";
 	if (is_default_label(frame, "availability", label + strlen(prefix))) {

@@ -8,8 +8,8 @@
 
 #define AXIS_TEXT_BYTES 80
 
-/* Returns the text to draw for the label of an axis. This is `out` for the default labels of the two KPIs, and otherwise
- * `label` itself. `frame` and `label` may be NULL. */
+/* Returns the text to draw for the label of an axis. This is `out` for the default labels of the two KPIs, a clearer
+ * text for the nodes of a fault, and otherwise `label` itself. `frame` and `label` may be NULL. */
 const char *axis_text(const struct frame *frame, const char *label, char out[AXIS_TEXT_BYTES]);
 
 /* Appends a sentence to a caption that says which windows `availability` counts. */

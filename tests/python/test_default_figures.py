@@ -156,6 +156,35 @@ class Subjects(Case):
         self.assertEqual(series(figure), [*usual, "mean absolute error (kg)"])
 
 
+class Axes(Case):
+    def test_values_that_grow_by_factors_get_a_logarithmic_axis(self):
+        def sweep(*delays_ms):
+            return synod.run(SMALL, sweep={"network.latency": [f"{delay} ms" for delay in delays_ms]})
+
+        said = "The x axis is logarithmic."
+        geometric = sweep(2, 20, 200)
+        self.assertIn(said, words(geometric.plot("panels")))
+        self.assertNotIn(said, words(geometric.plot("panels", log="none")))
+        self.assertNotIn(said, words(geometric.plot("panels", xrange=(0, 300))))
+        self.assertNotIn(said, words(sweep(2, 100, 200).plot("panels")))
+        self.assertNotIn(said, words(sweep(2, 4, 8).plot("panels")))
+
+    def test_a_logarithmic_x_axis_does_not_change_the_data(self):
+        result = synod.run({"validators": 4, "workload": "requests", "stop": {"items": 10}},
+                           sweep={"network.bandwidth": ["100 kbit/s", "300 kbit/s", "1 Mbit/s", "1 Gbit/s"],
+                                  "protocol": ["pbft", "raft", "hotstuff", "tendermint"]})
+        chosen, linear = result.plot("panels"), result.plot("panels", log="none")
+        self.assertIn("The x axis is logarithmic.", words(chosen))
+        self.assertTrue(chosen.data.equals(linear.data))
+
+    def test_the_nodes_of_a_fault_do_not_read_as_a_count(self):
+        result = synod.run({**SMALL, "faults": [{"kind": "crash", "nodes": [1], "from": "0 s"}]},
+                           sweep={"faults.0.nodes": [[3], [0]]})
+        figure = result.plot("panels")
+        self.assertIn("affected nodes (IDs)", words(figure))
+        self.assertIn("nodes", figure.data.columns)
+
+
 class Folders(Case):
     def test_plot_lists_the_figures_of_another_result(self):
         first, second = crash(2), synod.run(SMALL)
