@@ -41,6 +41,21 @@ class Names(Case):
                 self.assertIn("steady", output(names=NAMES, where={"attacks.0": [STEADY, NOISE]}))
                 self.assertNotIn("steady", output(names=NAMES, where={"attacks.0": [PAUSING, NOISE]}))
 
+    def test_names_apply_to_the_values_of_several_files(self):
+        def write(name, values, aggregator):
+            synod.run({**STUDY, "aggregator": aggregator}, sweep={"attacks.0": values}, replications=2, output=name)
+
+        def compare(*words):
+            command = [os.environ["SYNOD"], "stats", *words, "--kpi=mae", "--words", "--names=names.txt"]
+            return subprocess.run(command, capture_output=True, text=True, check=True).stdout
+
+        write("a.h5", [STEADY, PAUSING], "mean")
+        write("b.h5", [STEADY, PAUSING, NOISE], "mean")
+        write("c.h5", [STEADY, PAUSING, NOISE], "median")
+        Path("names.txt").write_text("random = noise\n")
+        self.assertIn("noise", compare("b.h5", "c.h5", "a.h5"))
+        self.assertIn("noise", compare("a.h5", "b.h5", "c.h5"))  # the first file does not have this value
+
     def test_the_name_of_one_value_does_not_name_a_role(self):
         draw = functools.partial(attacks().plot, "reputation", by="role", where={"attacks.0": PAUSING})
         self.assertNotIn("steady", draw(names=NAMES).svg)
