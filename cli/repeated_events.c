@@ -93,7 +93,9 @@ static uint64_t add_event(const struct sender *sender, uint64_t hash, const stru
 		trace_describe(run, message, description, sizeof(description));
 		hash = mix_text(hash, description);
 	}
-	return is_exact ? mix(mix(hash, message->digest), message->extra) : hash;
+	/* Raft's replies carry a commit index in `extra` only if the scenario can lose messages, which is a side effect too. */
+	const uint64_t extra = sender->repetition->skips_side_effects ? 0 : message->extra;
+	return is_exact ? mix(mix(hash, message->digest), extra) : hash;
 }
 
 static void send_words(struct sender *sender, const struct trace_event *event)
