@@ -417,10 +417,10 @@ void bars_caption(const struct layout *layout, char *caption, size_t size)
 	char count[64], kinds[64];
 	if (n.most <= 2) {
 		snprintf(caption, size,
-			n.most == 2 ? "Bars are means over %s, which the dots show." : "Bars are from %s, and have no intervals.",
+			n.most == 2 ? "Bars are means over %s; dots show each run." : "Bars are from %s, so there are no CIs.",
 			replications_text(n, count));
 		return;
 	}
-	snprintf(caption, size, "Bars are means over %s, with 95 %% intervals (%s).%s", replications_text(n, count),
-		layout_interval_words(layout, kinds), n.least <= 2 ? " If a bar has only two, dots show them." : "");
+	snprintf(caption, size, "Bars are means over %s, with 95 %% CIs (%s).%s", replications_text(n, count),
+		layout_interval_words(layout, kinds), n.least <= 2 ? " A bar with only two runs shows them as dots." : "");
 }

@@ -327,7 +327,7 @@ static void fill_legend(const struct boxes *boxes, struct page *page, char *capt
 			n_values += box_cell(boxes->kpi, k / axes[AXIS_X].n, i, k % axes[AXIS_X].n)->worst == WORST_UNBOUNDED;
 		}
 		if (n_values == 0) {
-			const char *lead = boxes->honest != NULL ? " There is only a line for " : " There is no value for ";
+			const char *lead = boxes->honest != NULL ? " Only a line is shown for " : " There is no value for ";
 			text_append(caption, size, "%s%s", n_empty++ == 0 ? lead : "; ", item.text);
 			continue;
 		}
@@ -391,8 +391,8 @@ static enum figure_outcome boxes_draw(
 		boxes->violins                             ? "Violins show the density, median and quartiles over %s."
 			: boxes->layout.replications.most == 1 ? "Each point is from %s."
 			: boxes->layout.replications.most < BOX_LEAST
-			? "Each of %s has a point."
-			: "Boxes show the median and quartiles over %s. Whiskers end at the last value within 1.5 box lengths.",
+			? "Points show the %s."
+			: "Boxes show the median and quartiles over %s. Whiskers reach the farthest value within 1.5 IQR.",
 		replications_text(boxes->layout.replications, count));
 	if (boxes->layout.replications.most >= BOX_LEAST) {
 		text_append(caption, sizeof(caption),

@@ -159,7 +159,7 @@ static enum figure_outcome draw_page(struct matrices *all, const struct figure_j
 	}
 	layout_title(layout, "confusion matrix", title, sizeof(title));
 	snprintf(caption, sizeof(caption),
-		"Cells are shares of each true class (%%), so the diagonal has the recalls. They are %s %s.",
+		"Cells are percentages of each true class, so the diagonal is the recall. They are %s %s.",
 		layout->replications.most > 1 ? "means over" : "from", replications_text(layout->replications, count));
 	for (size_t c = 0; c < all->shortened.n; c++) {
 		name_explain(&all->shortened, all->whole, c, caption, sizeof(caption));

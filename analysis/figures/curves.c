@@ -449,7 +449,7 @@ void curves_caption_item(struct curves *curves, size_t i, bool first)
 void curves_caption(struct curves *curves, const char *start, const char *interval)
 {
 	char count[64], kinds[64], own[100];
-	snprintf(own, sizeof(own), "95 %% intervals (%s)", layout_interval_words(&curves->layout, kinds));
+	snprintf(own, sizeof(own), "95 %% CIs (%s)", layout_interval_words(&curves->layout, kinds));
 	if (curves->replications.most <= 1) {
 		curves_caption_add(curves, "Curves are from one replication.");
 	} else if (curves->spread == SPREAD_RUNS) {
@@ -464,7 +464,7 @@ void curves_caption(struct curves *curves, const char *start, const char *interv
 	theories_describe(&curves->theories, curves->caption, sizeof(curves->caption));
 	layout_describe(&curves->layout, curves->caption, sizeof(curves->caption));
 	if (curves->omits_settings) {
-		curves_caption_add(curves, " Where a setting has no value in one curve, all curves omit it.");
+		curves_caption_add(curves, " A setting with no value in one curve is omitted from all.");
 	}
 }
 

@@ -100,7 +100,7 @@ void key_prose(char out[LABEL_MAX], const struct factor *factor);
 bool factor_counts_nodes(const struct factor *factor);
 /* A share of runs, such as `unsafe`, jumps at a bound. Its line must not cross a number of attackers that was not run. */
 bool skips_a_count(const struct shown_kpi *kpi, double a, double b);
-#define SKIPPED_COUNTS " A share of runs has no line across counts that were not run."
+#define SKIPPED_COUNTS " For run fractions, lines break at untested attacker counts."
 
 /* "16,000/s". */
 const char *rate_words(double per_s, char out[LABEL_MAX]);

@@ -7,7 +7,7 @@
 #define BOUNDS_MAX 4
 #define BOUND_ROW_PT 7.5 /* the height of a label */
 #define BOUND_OF_F " Dotted lines mark f, the number of faulty validators that a protocol is set to tolerate."
-#define BOUND_OF_CRASHES " A protocol whose f counts crashes tolerates no Byzantine validator."
+#define BOUND_OF_CRASHES " A crash-tolerant protocol tolerates no Byzantine validator."
 
 struct bounds {
 	struct bound {

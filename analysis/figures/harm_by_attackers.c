@@ -134,7 +134,7 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 	curves_caption(curves, "Curves are means over", NULL);
 	curves_caption_add(curves, "%s%s", n_label_rows > 0 ? BOUND_OF_F : "", crashes ? BOUND_OF_CRASHES : "");
 	if (n_label_rows > 0 && severity->sorts.beyond_f) {
-		curves_caption_add(curves, " This bound does not concern false predictions.");
+		curves_caption_add(curves, " Falsified predictions do not count towards f.");
 	}
 	if (severity->varies) {
 		curves_caption_add(curves,
@@ -142,8 +142,7 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 			severity->along_key ? "" : ", and the axis shows its mean");
 	}
 	if (severity->merged) {
-		curves_caption_add(
-			curves, " Of several attacks with the same number of attackers, the highest value is shown.");
+		curves_caption_add(curves, " If several attacks have the same number of attackers, the maximum is shown.");
 	}
 	struct curves_drawing drawing = {
 		.title = severity->n_kpis > 1 ? "effect of attackers" : severity->curves->kpis[0]->quantity.name,

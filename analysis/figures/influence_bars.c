@@ -76,11 +76,9 @@ static void write_caption(const struct bars *bars, char *out, size_t size)
 		}
 	}
 	snprintf(out, size,
-		"Bars are Sobol indices from %zu points.%s Numbers and lines give the total "
-		"and its 95 %% interval. The keys leave %s%.1f %% unexplained.",
+		"Bars are Sobol indices from %zu points.%s Numbers and lines give the total index and its 95 %% CI. Unexplained variance: %s%.1f %%.",
 		influence->grouping.n_levels,
-		together > VISIBLE * bars->largest ? " Full parts belong to the key alone, and pale ones to pairs of keys."
-										   : "",
+		together > VISIBLE * bars->largest ? " Dark parts are main effects, and pale ones pairwise interactions." : "",
 		influence->grouping.n_parts > 1 ? "up to " : "", 100 * unexplained);
 	influence_doubts(influence, out, size);
 }

@@ -180,10 +180,10 @@ static enum figure_outcome draw_curves(struct cdf *cdf, bool log_x, struct resul
 	for (size_t i = 0; i < curves->n_curves; i++) {
 		finish_curve(&curves->all[i], cdf, right, quantity.scale);
 	}
-	curves_caption(curves, "Curves pool the items of", "the pointwise central 95 % of the single replications' curves");
+	curves_caption(curves, "Curves pool the items of", "the pointwise central 95 % range of the replications");
 	curves_caption_add(curves, " The numbers are the curves' medians.");
 	if (cdf->warmed_up) {
-		curves_caption_add(curves, " Items of the warm-up are left out.");
+		curves_caption_add(curves, " The warm-up is excluded.");
 	}
 	if (cdf->n_censored > 0) {
 		curves_caption_add(curves, " %zu unanswered item%s censored at the end of %s run (Kaplan-Meier).",
@@ -192,7 +192,7 @@ static enum figure_outcome draw_curves(struct cdf *cdf, bool log_x, struct resul
 	if (cdf->slowest > right) {
 		struct quantity slowest = quantity_describe(&latency_column, cdf->slowest);
 		curves_caption_add(curves,
-			" The axis ends at the slowest group's 99 %% quantile; the slowest item took %.3g %s.",
+			" The axis ends at the slowest group's 99th percentile; the slowest item took %.3g %s.",
 			cdf->slowest * slowest.scale, slowest.unit);
 	}
 	const struct curves_drawing drawing = {.title = "latency of items",

@@ -58,7 +58,7 @@ static void make_points(struct curves *curves)
 static enum figure_outcome draw_curves(struct curves *curves, struct results_error *error)
 {
 	make_points(curves);
-	curves_caption(curves, "Curves are means at equal shares of validators over", NULL);
+	curves_caption(curves, "Lorenz curves are averaged vertically over", NULL);
 	const struct curves_drawing drawing = {.title = "distribution of rewards",
 		.style = "lines",
 		.panel_pt = curves->layout.axes[AXIS_PANEL].n > 1 ? 130 : 170,

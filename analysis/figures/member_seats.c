@@ -184,8 +184,8 @@ static void write_caption(const struct seats *seats, char caption[CAPTION_MAX])
 	const struct layout *layout = &seats->layout;
 	const size_t n = layout->axes[AXIS_PANEL].n;
 	bool *shown = memory_zeroed(layout->frame->n_rows, sizeof(*shown));
-	snprintf(caption, CAPTION_MAX, "A bar is the time in which a validator had a seat. The figure shows run%s ",
-		n > 1 ? "s" : "");
+	snprintf(
+		caption, CAPTION_MAX, "Bars show when each validator was a member. The figure shows run%s ", n > 1 ? "s" : "");
 	for (size_t p = 0; p < n; p++) {
 		char number[24];
 		snprintf(number, sizeof(number), "%zu", frame_ending(layout->frame, seats->shown[p]).run);

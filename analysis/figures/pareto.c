@@ -125,7 +125,7 @@ static bool describe_knees(struct pareto *pareto)
 			continue;
 		}
 		curves_caption_add(curves, "%s",
-			n == 1 ? " Rings mark the highest rate that is served to 95 % within twice the lowest latency: " : "");
+			n == 1 ? " Rings mark the highest load with 95 % served and at most twice the lowest latency: " : "");
 		curves_caption_item(curves, i, n == 1);
 		char rate[LABEL_MAX];
 		curves_caption_add(curves, "%s", rate_words(layout_x_number(&curves->layout, curves->all[i].ring), rate));
@@ -134,7 +134,7 @@ static bool describe_knees(struct pareto *pareto)
 		curves_caption_add(curves, "%s", n > LISTED_MAX ? ". The other rings are not listed." : ".");
 	}
 	if (pareto->unsaturated) {
-		curves_caption_add(curves, " Curves that are still flat at the highest rate have no ring.");
+		curves_caption_add(curves, " Curves that never saturate have no ring.");
 	}
 	if (pareto->too_short) {
 		curves_caption_add(curves,
@@ -159,7 +159,7 @@ static enum figure_outcome draw_curves(struct pareto *pareto, unsigned logarithm
 	if ((log_x && !(low > 0)) || (log_y && !isfinite(curves->reach[0].positive))) {
 		return job_refuse(error, "a logarithmic axis cannot show values of 0 or less");
 	}
-	curves_caption(curves, "Curves are means over", "95 % intervals of the latency");
+	curves_caption(curves, "Curves are means over", "95 % CIs of the latency");
 	curves_caption_add(curves, " Each curve varies the %s.", curves->job->frame->factors[curves->x].bare);
 	const bool rings = describe_knees(pareto), has_front = (curves->job->request->without & FIGURE_FRONT) == 0;
 	struct curves_drawing drawing = {.title = "latency against throughput",

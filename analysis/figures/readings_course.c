@@ -325,7 +325,7 @@ static const char *describe_time(const struct course *course, char *out, size_t 
 		while (units[u].seconds > 1 && span_s < 2 * units[u].seconds) {
 			u++;
 		}
-		text_append(out, size, " A simulated second is %g s of the data (speed), so %.0f s are %.3g %s.", speed,
+		text_append(out, size, " One simulated second covers %g s of the data, so %.0f s are %.3g %s.", speed,
 			course->end_s, span_s / units[u].seconds, units[u].name);
 	} else {
 		return "time (s)";
@@ -350,8 +350,7 @@ static void describe_runs(const struct course *course, char *out, size_t size)
 static enum figure_outcome draw_page(const struct course *course, struct results_error *error)
 {
 	const struct axis *panels = &course->layout.axes[AXIS_PANEL];
-	char caption[CAPTION_MAX] =
-		"Each panel shows one run. A decision holds from its acceptance until that of a later item.";
+	char caption[CAPTION_MAX] = "Each panel shows one run. A decision is drawn until a newer one is accepted.";
 	char label[2 * LABEL_MAX], title[300];
 	/* Lies may at most triple the axis. */
 	double room = course->honest.high - course->honest.low;
@@ -359,8 +358,8 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 	double low = fmax(course->all.low, course->honest.low - room),
 		   high = fmin(course->all.high, course->honest.high + room);
 	text_append(caption, sizeof(caption), "%s%s",
-		low > course->all.low || high < course->all.high ? " False reports beyond the axis are at its edge." : "",
-		course->thinned ? " Only evenly spaced rows are shown; --xrange shows more of a shorter time." : "");
+		low > course->all.low || high < course->all.high ? " Falsified reports are clipped to the axis." : "",
+		course->thinned ? " The data are subsampled evenly; zoom in with --xrange to see more." : "");
 	text_append(
 		caption, sizeof(caption), "%s", course->has_gaps ? " In gaps of the data only the decision is drawn." : "");
 	const char *x_label = describe_time(course, caption, sizeof(caption));

@@ -65,7 +65,7 @@ static void say_exponents(struct curves *curves, enum power_law law)
 			curves_caption_add(curves, " Lines are fitted power laws, and numbers are their exponents");
 		}
 		if (slope->n > 0 && curves->n_curves <= INTERVALS_MAX && law == POWER_LAW_FITS) {
-			curves_caption_add(curves, "%s", n == 1 ? ", here with 95 % intervals: " : "");
+			curves_caption_add(curves, "%s", n == 1 ? ", with 95 % CIs: " : "");
 			curves_caption_item(curves, i, n == 1);
 			curves_caption_add(curves, "%.4g [%.4g, %.4g]", slope->mean, slope->low, slope->high);
 		}
@@ -74,8 +74,8 @@ static void say_exponents(struct curves *curves, enum power_law law)
 	if (law == POWER_LAW_UNTESTED) {
 		curves_caption_add(curves, " The exponents hold only in this range.");
 	} else if (law == POWER_LAW_REJECTED) {
-		curves_caption_add(curves, " %s no power law, so the exponents hold only in this range.",
-			n > 1 ? "At least one curve follows" : "The data follow");
+		curves_caption_add(curves, " %s a power law, so the exponents hold only in this range.",
+			n > 1 ? "Some curves do not fit" : "A test rejects");
 	}
 }
 

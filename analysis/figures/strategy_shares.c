@@ -131,10 +131,10 @@ static void hide_single_shares(struct shares *shares)
 static const char *error_sentence(const struct figure_job *job)
 {
 	if (job_kpi(job, "loss") != NULL) {
-		return " The error is the loss of the training.";
+		return " The error is the model's loss.";
 	}
 	if (job_kpi(job, "accuracy") != NULL) {
-		return " The error is the share of wrong decisions.";
+		return " The error is the misclassification rate.";
 	}
 	if (job_kpi(job, "row_mae") != NULL) {
 		return " The error is the absolute error of a vector's mean.";
@@ -154,7 +154,7 @@ static enum figure_outcome draw_curves(struct shares *shares, struct results_err
 	}
 	curves_caption(curves, "Curves are means over", NULL);
 	curves_caption_add(curves,
-		" A step covers the periods that end in it. Shares are of the choosers' reports or jobs.%s",
+		" Each step pools the periods that end in it and counts each strategy's reports or jobs.%s",
 		error_sentence(curves->job));
 	struct curves_drawing drawing = {.title = "choice of strategies over time",
 		.style = "lines",

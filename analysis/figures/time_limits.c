@@ -73,6 +73,6 @@ const char *axis_text(const struct frame *frame, const char *label, char out[AXI
 void availability_describe(const struct frame *frame, char *out, size_t size)
 {
 	text_append(out, size,
-		" Availability counts the %s with at least one reply, so it can miss an outage of up to two windows.",
+		" Availability is the fraction of %s with a reply, so it can miss an outage of up to two windows.",
 		window_words(frame).text);
 }

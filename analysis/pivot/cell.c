@@ -135,6 +135,6 @@ struct interval cell_difference(const struct pivot_cell *a, const struct pivot_c
 
 const char *interval_words(enum interval_kind kind)
 {
-	static const char *const words[] = {"Student's t", "Student's t on the logit", "Wilson"};
+	static const char *const words[] = {"Student's t", "Student's t, logit scale", "Wilson"};
 	return words[kind];
 }

@@ -46,8 +46,8 @@ static bool find_chances(const struct frame *frame, size_t row, bool drawn[CHANC
 /* Intervals and tests cover only what differs between replications. The latencies show whether the timing does. */
 void pivot_say_chance(const struct pivot *pivot, char *out, size_t size)
 {
-	static const char *const words[CHANCES] = {"timing (delays or arrivals)", "choice of attackers", "false values",
-		"choice or order of rows", "dealing of training rows to validators", "noise"};
+	static const char *const words[CHANCES] = {"timing (delays or arrivals)", "choice of attackers", "falsified values",
+		"choice or order of samples", "split of the training samples among the validators", "noise"};
 	const struct frame *frame = pivot->request.frame;
 	if (frame->table != NULL || frame->file == NULL) {
 		return;
@@ -72,13 +72,15 @@ void pivot_say_chance(const struct pivot *pivot, char *out, size_t size)
 				list_append(out, size, words[i], n_said++, n_drawn);
 			}
 		}
-		text_append(out, size, "%s.", has_settings ? "" : "; this older file does not say in what else");
+		text_append(
+			out, size, "%s.", has_settings ? "" : "; this older file does not record other sources of randomness");
 	}
 	if (n_same_rows > 0) {
-		SAY(out, size, "%s replications use the same rows of the table, so the result holds for these rows.",
+		SAY(out, size,
+			"%s replications use the same rows of the table, so the result may not generalise beyond these rows.",
 			n_same_rows < points.n ? "At some points, all" : "All");
 	} else if (drawn[CHANCE_ROWS]) {
-		SAY(out, size, "All rows come from one table, so the result holds for its rows.");
+		SAY(out, size, "All samples come from one table, so the result may not generalise to other data.");
 	}
 	pivot_close(&points);
 }

@@ -117,7 +117,7 @@ TEST_WITH(test_the_knee, folder_setup, folder_teardown)
 	const double flat[] = {100, 100, .010, 200, 199, .011, 400, 399, .010};
 	write_runs(path, "workload.arrivals.rate", kpis, 2, flat, 3);
 	expect_figures(FIGURES(path, lines, .kind = "pareto"), 0);
-	expect_text(caption_of(lines, "pareto.gp"), "highest rate have no ring", NOT "Rings");
+	expect_text(caption_of(lines, "pareto.gp"), "never saturate have no ring", NOT "Rings");
 	/* An overload without a latency is not served. */
 	const double overload[] = {1000, 1000, .010, 12000, 11400, .011, 40000, 390, (double)NAN};
 	write_runs(path, "workload.arrivals.rate", kpis, 2, overload, 3);
@@ -220,15 +220,15 @@ TEST_WITH(test_who_waits, folder_setup, folder_teardown)
 		assert_non_null(at);
 	}
 	free(data);
-	expect_text(caption_of(figures, "survival.gp"), "3 runs that still await a detection are censored at their end.");
+	expect_text(caption_of(figures, "survival.gp"), "3 runs still without a detection are censored at their end.");
 	/* The last of three runs had no outage. */
 	const struct column outages[] = {{"recovered_s", COLUMN_REAL, "s", "", "time until service is back", SORT_TIME},
 		{"outage_from_s", COLUMN_REAL, "s", "", "", SORT_TIME}, kpis[1]};
 	const double calm[] = {1, 5, 9, never, 5, 9, never, never, 9};
 	write_runs(in_folder(state, "calm.h5"), NULL, outages, 3, calm, 3);
 	expect_figures(FIGURES(in_folder(state, "calm.h5"), figures, .kind = "survival"), 0);
-	expect_text(caption_of(figures, "survival.gp"), "1 run without an outage is left out.",
-		"1 run that still awaits a recovery");
+	expect_text(
+		caption_of(figures, "survival.gp"), "1 run without an outage is left out.", "1 run still without a recovery");
 	/* The last run waits 30 s in vain, and events of the others come within 0.2 s. */
 	const double soon[] = {.1, 9, .2, 9, never, 30};
 	write_runs(in_folder(state, "soon.h5"), NULL, kpis, 2, soon, 3);
@@ -254,7 +254,7 @@ TEST_WITH(test_long_names, folder_setup, folder_teardown)
 			fail_msg("'%s' is not in: %s", shown[i], strstr(script, "set xtics"));
 		}
 		free(script);
-		expect_text(caption_of(request.directory, "box.gp"), "had no answer (partition, groups 0–3)");
+		expect_text(caption_of(request.directory, "box.gp"), "left unanswered (partition, groups 0–3)");
 	}
 }
 

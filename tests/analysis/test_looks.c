@@ -58,7 +58,8 @@ TEST_WITH(test_axes_take_units, folder_setup, folder_teardown)
 	FILE *log = open_memstream(&said, &n);
 	free(SCRIPT(.kind = "box", .y_range = {0, 50000}, .log = log, .note = "none"));
 	fclose(log);
-	expect_text(said, "--yrange ends at 50000 ms, but the values end at 330 ms", "The caption would be: Each of 4");
+	expect_text(
+		said, "--yrange ends at 50000 ms, but the values end at 330 ms", "The caption would be: Points show the 4");
 }
 
 /* Without a scorer, 80 and 81 % of the decisions are wrong. */

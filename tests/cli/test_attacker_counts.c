@@ -62,7 +62,7 @@ TEST(severity_marks_f_only_for_attackers_that_it_bounds)
 		RUN_IT(
 			"--set 'attacks=[inflation, {kind: equivocate, nodes: same}]' --set 'sweep={attacks.0.count: [0, 1, 2]}' --set replications=2")
 			FIGURE("--kind severity") " >words; grep 'f = 2' words",
-		0, "does not concern false predictions");
+		0, "Falsified predictions do not count towards f");
 }
 
 TEST(severity_draws_no_fractions_of_attackers)

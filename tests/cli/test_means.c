@@ -62,7 +62,7 @@ TEST(sentences_say_what_varied)
 	expect(WORDS("--set workload.noise=1 --set 'attacks=[{kind: sign-flip, count: 1}]'"), 0,
 		"choice of attackers and noise. All");
 	expect(WORDS("--set workload.shuffle=on --set 'attacks=[{kind: sign-flip, nodes: [0]}]'"), 0,
-		"arrivals) and choice or order of rows. All rows come from one table");
+		"arrivals) and choice or order of samples. All samples come from one table");
 	expect(WORDS("--set 'workload={kind: readings, data: walk}' --set stop.items=3 --set validators=3"), 0,
 		"arrivals) and noise.\n");
 }
@@ -74,7 +74,7 @@ TEST(selections_and_lost_items_leave_a_trace)
 		"$SYNOD stats stall.h5 --kpi commit_p50_s --worst-over faults.0.nodes --json | grep worst",
 		0, "\"worst\": \"[1, 2]");
 	expect("$SYNOD stats stall.h5 --kpi messages -w verdict=completed", 0, "(verdict=completed): 16 of the file's 24.");
-	expect(WORDS("--set 'attacks=[{kind: random-within, nodes: [2]}]'"), 0, "arrivals) and false values.");
+	expect(WORDS("--set 'attacks=[{kind: random-within, nodes: [2]}]'"), 0, "arrivals) and falsified values.");
 	expect(
 		WORDS(
 			"--set workload.validation=tolerance --set workload.quorum=auto --set protocol=pbft --set protocol.batch=1 --set workload.max_error=0.01"),
@@ -116,7 +116,7 @@ TEST(a_report_names_the_overload_once_for_all_panels)
 		"$SYNOD plot once.h5 -o once.svg >said && sed 's/<[^>]*>//g' once.svg | tr -s '\\n\\t' ' ' | grep -o 'some runs were overloaded' | tr '\\n' '|' | sed 's/.*/<&>/'",
 		0, "<some runs were overloaded|>");
 	expect("grep -c 'Of 6 runs, 2 were overloaded' said", 0, "1\n");
-	expect("$SYNOD report once.h5 -o once.html && grep -c 'since further runs could differ' once.html", 0, NULL);
+	expect("$SYNOD report once.h5 -o once.html && grep -c 'because further runs could differ' once.html", 0, NULL);
 }
 
 TEST(notes_count_only_the_runs_of_the_points_that_they_name)

@@ -139,7 +139,7 @@ TEST(a_search_names_a_rule_that_never_acted)
 	expect("$SYNOD explore rules.yaml --runs 30 -q", 0, "never changed the members (1 of 2): never.lua at point 1");
 }
 
-#define LEAVE "Removed attackers leave"
+#define LEAVE "excludes removed attackers"
 #define ONE_LINE " | tr '\\n' ' '"
 
 /* The scorer accepts the same false reports with and without removal, and `z-score` accepts most of them. */

@@ -444,7 +444,7 @@ TEST(a_count_of_a_variant_is_not_mistaken_for_another)
 		"the results lack the KPI `retries` of `kv`");
 	expect("! $INSTALLED run eager.yaml -q --module eager.so -o eager.h5 2>&1 | grep 'lack the KPI'", 0, NULL);
 	expect("$INSTALLED stats eager.h5 --kpi retries --by protocol --against raft --words", 0,
-		"Runs that do not measure this count have the value 0 (raft).");
+		"Runs that do not measure this KPI are shown as 0 (raft).");
 	expect("! $INSTALLED stats eager.h5 --kpi elections --by protocol 2>&1 | grep 'do not measure'", 0, NULL);
 }
 

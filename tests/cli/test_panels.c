@@ -55,7 +55,7 @@ TEST(the_caption_names_zipped_keys_unless_cases_stand_for_them)
 	"protocol: pbft\nworkload: requests\nstop: {items: 2}\nsweep: {validators: [4, 5]}\n" \
 	"zip: {case: [near, far], workload.size: [10 B, 900 B], network.latency.value: [1 ms, 9 ms]}\n" \
 	"panels: [{kpi: latency_mean_s, x: validators, by: " by "}]\n"
-#define SAYS RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && " CAPTION " | grep -c 'jointly varies .*delay'"
+#define SAYS RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && " CAPTION " | grep -c 'vary together: .*delay'"
 	expect_of(ZIPPED("workload.size"), SAYS, 0, NULL);
 	expect_of(ZIPPED("case"), SAYS, 1, "0");
 }
@@ -237,7 +237,7 @@ TEST(only_a_share_of_runs_has_no_line_across_counts_that_were_not_run)
 {
 #define ROWS "sed -n 2,5p f.dat | cut -d ' ' -f 1 | paste -s -d ,"
 	expect_of(LIARS "panels: [{kpi: unsafe, x: attacks.0.count}]\n", RUN DRAW ROWS, 0, "0,1,,3\n");
-	expect(CAPTION, 0, "has no line across");
+	expect(CAPTION, 0, "lines break at untested attacker counts");
 	expect("where='--kind line --kpi unsafe'; " DRAW ROWS, 0, "0,1,,3\n");
 	expect("where='--kind line'; " DRAW ROWS, 0, "0,1,3");
 	expect("where='--kind severity'; " DRAW ROWS, 0, "0,1,3");
@@ -401,7 +401,7 @@ TEST(a_default_figure_tells_throughput_from_capacity)
 {
 	expect_of(
 		"protocol: raft\nvalidators: 3\nworkload: requests\nstop: {items: 20}\nsweep: {network.latency: [1 ms, 9 ms]}\n",
-		"where=; " RUN DRAW CAPTION, 0, "Clients wait for their answers, so the throughput is not the capacity.");
+		"where=; " RUN DRAW CAPTION, 0, "Clients are closed-loop, so the throughput is not the capacity.");
 	expect_of(
 		"protocol: raft\nvalidators: 4\nnetwork: {latency: 80 ms, bandwidth: 10 Mbit/s}\nstop: {time: 4 s}\nwarmup: 1 s\n"
 		"workload: {kind: requests, size: 4 KiB, arrivals: regular}\nsweep: {workload.arrivals.rate: [20 /s, 200 /s]}\n",

@@ -92,7 +92,7 @@ TEST(the_limits_of_a_protocol_reach_statistics_of_one_file_and_of_two)
 	expect("$SYNOD run p.yaml -q -o p.h5 --set 'sweep={protocol: [sampled, pbft]}' && "
 		   "$SYNOD run p.yaml -q -o q.h5 --set 'sweep={protocol.kind: [sampled, pbft]}'",
 		0, NULL);
-	expect("$SYNOD stats q.h5 --kpi unsafe", 0, "promises no agreement");
+	expect("$SYNOD stats q.h5 --kpi unsafe", 0, "does not guarantee agreement");
 	expect("$SYNOD stats p.h5 q.h5 --kpi unsafe --where protocol=pbft | grep -c promises", 1, "0");
 	expect("$SYNOD stats p.h5 q.h5 --kpi mae --where protocol=sampled", 0, "not consensus");
 }

@@ -99,7 +99,7 @@ def try_case(case):
     for figure in "box", "cost":
         words = words_of_figure(study, figure, kpi)
         # One sign explains the others. A latency of few items is not drawn at all.
-        has_caveat = words.count("†") >= 2 or "left out where many items of the point had no answer" in words
+        has_caveat = words.count("†") >= 2 or "left out where many items were left unanswered" in words
         if has_caveat != any(named) or ("†" in words and not any(named)):
             faults.append(figure)
     # Each run meets this condition, unless the search refuses it for its verdict.

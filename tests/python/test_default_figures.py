@@ -68,7 +68,7 @@ class Availability(Case):
         self.assertEqual(series(result.plot("availability")), [WINDOWS, OUTAGE])
         for figure in result.plot("availability"), result.plot("box", kpi="availability"):
             self.assertIn("0.1 s windows with a reply (%)", words(figure))
-            self.assertIn("Availability counts the 0.1 s windows", words(figure))
+            self.assertIn("Availability is the fraction of 0.1 s windows", words(figure))
             self.assertEqual(series(figure)[0], WINDOWS)
         self.assertIn("uptime (%)", words(result.plot("availability", names={"availability": "uptime"})))
 
