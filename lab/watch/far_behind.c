@@ -76,5 +76,5 @@ void totality_note_far_behind(struct lab *lab)
 	outside_add_note(lab->environment,
 		NOTE("far-behind", PHRASE("%u", farthest), PHRASE("%s%.3g s", bound, longest_s),
 			PHRASE("%llu of %llu", (unsigned long long)n_executed(lab, farthest), (unsigned long long)last),
-			n > 1 ? PHRASE(", and %u validators are far behind in all", n) : ""));
+			n > 1 ? PHRASE(", and a total of %u validators are far behind", n) : ""));
 }

@@ -152,7 +152,7 @@ TEST(nothing_left)
 	assert_run(run_text("stop: {items: 3}\nvalidators: 4\nprotocol: {kind: pbft, view_timeout: off}\n"
 						"workload: {kind: requests, client_timeout: off}\n"
 						"faults: [{kind: loss, probability: 1, from: 60 ms}]\n"),
-		"stalled: no event is left to simulate; 1 of 2 items are not accepted",
+		"stalled: no message or timer is pending; 1 of 2 items are not accepted",
 		"decided = 1, "
 		/* accepted at 50 ms, asked again at once; the pre-prepare is lost at 70 ms */
 		"simulated_s = .07");
