@@ -10,11 +10,15 @@
 #include <string.h>
 
 static const struct option_spec options[] = {
-	{"--pending", NULL, "N", "hold: number of pending events (default: seven numbers from 16 to 1,000,000)"},
-	{"--payload", NULL, "BYTES", "hold: size of the data in an event, in bytes (default: 64)"},
-	{"--validators", "-n", "N", "protocol: number of validators (default: 4 to 1024); kernels: number of rows"},
-	{"--columns", NULL, "N", "kernels: numbers in a row (default: five sizes from 10 x 1,000 to 10 x 1,000,000)"},
-	{"--latency", NULL, "KIND", "protocol: normal, constant, or queues (with bandwidth and CPU costs)"},
+	{"--pending", NULL, "N",
+		"for the event queue benchmark `hold`: number of pending events (default: seven numbers from 16 to 1,000,000)"},
+	{"--payload", NULL, "BYTES", "for `hold`: size of the data in an event, in bytes (default: 64)"},
+	{"--validators", "-n", "N",
+		"for `protocol`: number of validators (default: 4 to 1024); for `kernels`: number of input vectors"},
+	{"--columns", NULL, "N",
+		"for `kernels`: length of each input vector (default: five sizes from 10 x 1,000 to 10 x 1,000,000)"},
+	{"--latency", NULL, "KIND",
+		"for `protocol`: the network model, which is normal, constant, or queues (with bandwidth and CPU costs)"},
 	{"--repeat", "-r", "N", "number of repetitions; the median is reported (default: 5)"},
 	{"--json", NULL, NULL, "print JSON instead of a table: an object for one case, else a list of objects"},
 	{0},
@@ -203,12 +207,12 @@ const struct command command_bench = {
 	.usage =
 		"[hold | protocol [NAME] | kernels [NAME] | timers | sweep | raft | short | memory | growth] [--pending N] [--payload BYTES] "
 		"[--validators N] [--columns N] [--latency KIND] [--repeat N] [--json]",
-	.example = "  synod bench hold --pending 1000 --payload 64 --json\n"
-			   "  synod bench protocol pbft --validators 128\n"
-			   "  synod bench kernels krum --validators 100 --columns 30000\n"
-			   "      aggregators and a round of training; they are measured only on request\n"
-			   "  synod bench memory\n"
-			   "      counted_bytes: memory of a run at its end; bytes_per_item: additional memory for each item\n"
-			   "  The table shows the median, minimum and maximum. heap_ratio is the speedup over a plain "
-			   "binary heap.\n",
+	.example =
+		"  synod bench hold --pending 1000 --payload 64 --json\n"
+		"  synod bench protocol pbft --validators 128\n"
+		"  synod bench kernels krum --validators 100 --columns 30000\n"
+		"      time the aggregators and a round of training, which `synod bench` alone skips\n"
+		"  synod bench memory\n"
+		"      counted_bytes: memory of a run at its end; bytes_per_item: additional memory for each item\n"
+		"  The table shows the median, minimum and maximum. heap_ratio is the speedup over a plain binary heap.\n",
 };

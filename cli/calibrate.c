@@ -18,14 +18,14 @@ static const struct option_spec options[] = {
 		"find the values of these keys that fit best; KEY=LOW:HIGH limits the search (default: up to a factor of 1000 from "
 		"the scenario's value)"},
 	{"--rows", NULL, "1,3,5-7",
-		"fit only these rows, and predict the others; `all` leaves out none (default: all, and further fits leave out "
-		"each row once)"},
+		"fit only these rows, and predict the others; `all` fits all rows without cross-validation (default: all rows, with leave-one-out cross-validation)"},
 	{"--kpi", NULL, "KPI,...", "use only these KPIs of the table"},
-	{"--as", NULL, "COLUMN=NAME", "a column has this key or KPI; `none` leaves it out (repeatable)"},
-	{"--set", NULL, "KEY=VALUE", "set a key of the scenario; a column with this key replaces the value (repeatable)"},
+	{"--as", NULL, "COLUMN=NAME", "treat this column as the key or KPI NAME; `none` ignores the column (repeatable)"},
+	{"--set", NULL, "KEY=VALUE",
+		"set a key of the scenario; a column of the table for the same key takes precedence (repeatable)"},
 	{"--output", "-o", "FILE.yaml", "the fitted scenario (default: NAME-fitted.yaml beside the scenario)"},
 	{"--figure", NULL, "FILE.svg",
-		"the figure, also as .png or .pdf; a folder gets all three, and `none` draws none (default: in figures/)"},
+		"where to save the figure, as .svg, .png or .pdf; a folder gets all three formats, and `none` skips the figure (default: in figures/)"},
 	{"--json", NULL, NULL, "print the keys, rows and errors as JSON, in the units of result files"},
 	{"--jobs", "-j", "N", "number of threads (default: one per available core); results do not depend on it"},
 	{"--quiet", "-q", NULL, "show no progress"},
@@ -33,7 +33,7 @@ static const struct option_spec options[] = {
 		"for a log: write the delays between pairs of nodes to this file, if they are needed (default: print them in a "
 		"comment)"},
 	{"--clients", "-c", "TEXT",
-		"for a log: names of clients begin with this text (default: c0, c1 ... and client0, client1 ...)"},
+		"for a log: the prefix that identifies the names of clients (default: c0, c1 ... and client0, client1 ...)"},
 	FORCE_OPTION,
 	TABLE_OPTIONS,
 	{0},
@@ -111,7 +111,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 
 const struct command command_calibrate = {
 	COMMAND("calibrate", 1, 1),
-	.summary = "fit a scenario to measured rows, or estimate delays and costs from a cluster's message log",
+	.summary = "fit a scenario to your measurements, or estimate delays and costs from a cluster's message log",
 	.usage =
 		"SCENARIO --to ROWS.csv [--fit KEY,...] [--rows 1,3] [--kpi KPI,...] [--as COLUMN=NAME]...\n"
 		"             [--set KEY=VALUE]... [-o FILE.yaml] [--figure FILE.svg] [--json] [-j N] [--quiet] [--force]\n"

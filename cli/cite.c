@@ -80,7 +80,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 
 const struct command command_cite = {
 	COMMAND("cite", 1, 1),
-	.summary = "print references for BibTeX: synod, and the papers behind what a result used",
+	.summary = "print BibTeX entries for synod and for the protocols and methods that a result used",
 	.usage = "FILE.h5 | NAME",
 	.example = "  synod cite results/demo.h5 >demo.bib\n"
 			   "  synod cite fltrust\n"

@@ -4,7 +4,7 @@
 
 #include "results/results.h"
 
-#define REQUIRE_CLAIMS_HELP "exit with status 1 unless there are `claims`, and all are supported"
+#define REQUIRE_CLAIMS_HELP "exit with status 1 unless the scenario has `claims` and the runs support all of them"
 
 /* `check` sets it: scenario_given_with then adds an error for a claim that cannot be tested, but still returns the scenario. */
 extern bool claims_must_fit;

@@ -10,7 +10,7 @@
 	{"--columns", NULL, "YAML", \
 		"the types of a table's columns, such as '{day: time, price: {unit: $}}' (docs/topics/tables.md)"}, \
 	{ \
-		"--form", NULL, "YAML", "the form of its file, such as '{separator: \";\", header: 2}'" \
+		"--form", NULL, "YAML", "the layout of the CSV file, such as '{separator: \";\", header: 2}'" \
 	}
 
 /* Reads the values of these two options into the input. Returns false after an error message. */

@@ -9,11 +9,11 @@
 #include <unistd.h>
 
 static const struct option_spec options[] = {
-	{"--faulty", "-f", "F", "number of false rows to tolerate; for an attack: number of attackers to add"},
+	{"--faulty", "-f", "F", "number of Byzantine rows to tolerate; for an attack: number of attackers to add"},
 	{"--set", NULL, "KEY=VALUE", "set a parameter of RULE, such as before=nnm"},
 	{"--against", NULL, "RULE", "the aggregator that an adaptive attack optimises against"},
 	{"--column", "-c", "NAME",
-		"a column with values (repeatable; default: all columns with numbers, without identifiers)"},
+		"a column to use as input (repeatable; default: all numeric columns except identifiers)"},
 	TABLE_OPTIONS,
 	{0},
 };
@@ -87,7 +87,7 @@ const struct command command_eval = {
 			   "  synod eval tariff.lua parcels.csv\n"
 			   "      print the billed weight and volume of each row; the columns are weight (kg) and volume (m3)\n"
 			   "  synod eval allora series.csv\n"
-			   "      print a decision for each item, with the memory of the earlier ones; the columns item, time,\n"
+			   "      print a decision for each item, keeping state between items; the columns item, time,\n"
 			   "      sender, stake, sd, age and truth are optional (docs/topics/rules-in-lua.md)\n"
 			   "  synod eval contributions done.csv\n"
 			   "      print the quality, reliability and score of each row\n"
@@ -95,11 +95,12 @@ const struct command command_eval = {
 			   "      print the gas that reward sessions use; the columns are participants, epochs and batch\n"
 			   "\n"
 			   "The file has one row per participant, and may have a header (docs/topics/tables.md). A note on\n"
-			   "stderr names the columns that were taken.\n"
+			   "standard error lists the columns that were used.\n"
 			   "The column `score` holds the weights for weighted-mean, the column `confidence` the\n"
 			   "standard deviations for inverse-variance. FILE may be - for standard input.\n"
-			   "For FILE.npy, a NumPy array of doubles, each row of the result is a line #N and N binary doubles.\n"
-			   "A scorer with a memory (reputation) or a trained model (classifier) judges the rows as the\n"
+			   "If the input is a NumPy array of doubles (FILE.npy), the output is binary: each row is a line #N,\n"
+			   "followed by N doubles.\n"
+			   "A scorer that keeps state (reputation) or trains a model (classifier) treats the rows as the\n"
 			   "first item of a run with seed 1. The default of --faulty is floor((n-1)/3) for n participants.\n"
 			   "The scorer `latency` takes latencies in ms. Other scorers take a row of several numbers as a\n"
 			   "vector. The aggregator `fltrust` needs --set trusted=ROW (numbered from 0).\n",

@@ -557,7 +557,7 @@ const struct command command_list = {
 		"  synod list mine.lua\n"
 		"      the parameters and messages of your script\n"
 		"  synod list facts\n"
-		"      what parts can need and offer; each entry shows its own facts, and the workloads that it works with\n"
+		"      the properties that plugins require or provide, which determine the plugins that can be combined\n"
 		"  synod list notes\n"
 		"      the warnings about runs and sweeps, with their codes\n"
 		"  synod list glossary\n"

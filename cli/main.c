@@ -38,7 +38,7 @@ static const struct command *const commands[] = {&command_new, &command_run, &co
 static const struct {
 	const struct command *first;
 	const char *heading;
-} groups[] = {{&command_new, "The usual commands"}, {&command_check, "Look into a scenario or a run"},
+} groups[] = {{&command_new, "The usual commands"}, {&command_check, "Inspect a scenario or a run"},
 	{&command_explore, "Search, fit and measure"}, {&command_pack, "Share and repeat results"}, {NULL}};
 
 void complain(const char *format, ...)
@@ -147,10 +147,11 @@ static void print_help(const struct command *command)
 	printf("  %-26s %s\n", MODULE_OPTION " FILE.so",
 		"load your own protocols, attacks, aggregators or workloads (repeatable)");
 	printf("  %-26s %s\n", ALLOW_OPTION, "allow a scenario to start external programs (protocol external)");
-	printf("  %-26s %s\n", ALLOW_COMMAND_OPTION " COMMAND", "allow only this command, exactly as written (repeatable)");
+	printf("  %-26s %s\n", ALLOW_COMMAND_OPTION " COMMAND",
+		"allow a scenario to start only this external command, exactly as written (repeatable)");
 	if (takes_scenario(command)) {
-		printf(
-			"  %-26s %s\n", PLAIN_OPTION, "read a scenario's numbers without a unit in s, 1/s, bytes, bit/s and ether");
+		printf("  %-26s %s\n", PLAIN_OPTION,
+			"accept numbers without a unit in a scenario, and read them as s, 1/s, bytes, bit/s or ether");
 	}
 	printf("  %-26s %s\n", "-h, --help", "print this text");
 	system_set_stdout(text_wrap_end(&wrapping, 0));

@@ -24,8 +24,7 @@
 
 static const struct option_spec options[] = {
 	{"--like", NULL, "SCENARIO",
-		"begin with this scenario; one that comes with synod is made small enough to run in a few seconds. With --kind: "
-		"copy the C source of the protocol pbft or raft, or of the attack random, targeted or gradient"},
+		"start from a copy of this scenario; a shipped scenario is scaled down to run in a few seconds. With --kind: copy the C source of the protocol pbft or raft, or of the attack random, targeted or gradient"},
 	{"--kind", NULL, "KIND", "write a script in Lua, or an attack in C, instead of a scenario: " NEW_SCRIPT_KINDS},
 	{"--force", NULL, NULL, "replace an existing file"},
 	NEW_DATA_OPTIONS,
@@ -282,16 +281,16 @@ static int run(const struct option_values *values, const char *const *arguments,
 
 const struct command command_new = {
 	COMMAND("new", 0, 1),
-	.summary = "write a scenario with comments, for you to change",
+	.summary = "create a commented scenario file for you to edit",
 	.usage = "[NAME] [--like SCENARIO | --kind KIND [--like PLUGIN]] [--data FILE.csv [OPTION]...] [--force]",
 	.example = "  synod new study\n"
 			   "      write study.yaml, which compares three protocols\n"
 			   "  synod new liars --like questions/04-liars\n"
-			   "      begin with a scenario of `synod list scenarios`\n"
+			   "      start from one of the scenarios in `synod list scenarios`\n"
 			   "  synod new study --data sensors.csv --truth reference\n"
 			   "      compare aggregators under attack on your own table\n"
 			   "  synod new mine --like consensus --data sensors.csv --truth reference\n"
-			   "      ask what consensus buys on this table, with a figure and claims\n"
+			   "      compare runs with and without consensus on your table, with a figure and claims\n"
 			   "  synod new training --data patients.csv --label diagnosis\n"
 			   "      compare aggregators in decentralized training\n"
 			   "  synod new mine.lua --kind protocol\n"

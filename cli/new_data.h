@@ -9,18 +9,19 @@
 #define NEW_DATA_OPTIONS \
 	{"--data", NULL, "FILE.csv", "write a scenario that compares aggregators under attack on this table"}, \
 		{"--set", NULL, "KEY=VALUE", "with --data: set any key, such as workload.classes=on (repeatable)"}, \
-		{"--sources", NULL, "COLUMNS", "the columns that validators report, separated by commas"}, \
-		{"--item", NULL, "COLUMN", "if each row has one report: the column that names its item"}, \
-		{"--source", NULL, "COLUMN", "the column that names its source"}, \
-		{"--value", NULL, "COLUMN", "the column with its value"}, \
+		{"--sources", NULL, "COLUMNS", \
+			"the columns whose values the validators report, one column per source, separated by commas"}, \
+		{"--item", NULL, "COLUMN", "for a table with one report per row: the column that identifies the item"}, \
+		{"--source", NULL, "COLUMN", "for such a table: the column that identifies the source of each report"}, \
+		{"--value", NULL, "COLUMN", "for such a table: the column that contains the reported value"}, \
 		{"--truth", NULL, "COLUMN", "the column with the true values"}, \
 		{"--truth-file", NULL, "FILE.csv", "a second table with the true values"}, \
 		{"--target", NULL, "COLUMN", "the column that validators learn to predict"}, \
-		{"--features", NULL, "COLUMNS", "the columns that they learn from"}, \
-		{"--label", NULL, "COLUMN", "write a scenario of decentralized training, whose nodes learn this column"}, \
-		{"--time", NULL, "COLUMNS", "the column with the times, or a date and a time of day"}, \
-		{"--time-format", NULL, "FORMAT", "the form of the times, as for strptime"}, \
-		{"--missing", NULL, "TEXT", "a spelling of an empty cell, such as -200 (repeatable)"}, \
+		{"--features", NULL, "COLUMNS", "the feature columns from which validators predict the target"}, \
+		{"--label", NULL, "COLUMN", "write a scenario for decentralized training, with this column as the label"}, \
+		{"--time", NULL, "COLUMNS", "the column of timestamps, or two columns with the date and the time of day"}, \
+		{"--time-format", NULL, "FORMAT", "the format of the timestamps, as for strptime"}, \
+		{"--missing", NULL, "TEXT", "a text that marks a missing value, such as -200 (repeatable)"}, \
 		{"--unit", NULL, "UNIT", "the unit of the values"}, TABLE_OPTIONS
 
 /* The text of a scenario for the table, which will be saved at `path`. *account says how the table is read. The caller

@@ -11,7 +11,7 @@
 static const struct option_spec options[] = {
 	{"--output", "-o", "FILE.html", "the output file (default: report.html)"},
 	{"--title", NULL, "TEXT", "the page's title (default: that of the first scenario)"},
-	{"--names", NULL, "FILE", "names for arms, swept keys and KPIs, as for `synod plot`"},
+	{"--names", NULL, "FILE", "a file of display names for swept keys, their values and KPIs, as for `synod plot`"},
 	{"--link", NULL, "TEXT=FILE",
 		"add a link to the page, such as one to a page of `synod trace`; FILE is relative to the report (repeatable)"},
 	FORCE_OPTION,

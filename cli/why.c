@@ -19,12 +19,12 @@
 
 static const struct option_spec options[] = {
 	{"--item", NULL, "N",
-		"the number of the item or round of training, which may lack an answer (default: the slowest)"},
+		"index of the item or training round to explain, whether or not it was answered (default: the slowest)"},
 	{"--run", NULL, "R",
-		"the number of the run, as in the result file's table (default: 0; with --worst, a result file's most corrupted run)"},
+		"index of the run, as in the result file's table (default: 0; with --worst and a result file, the run with the highest corruption rate)"},
 	{"--set", NULL, "KEY=VALUE", "set a key, such as stop.items=100 or attacks.0.count=2 (repeatable)"},
 	{"--worst", NULL, NULL,
-		"explain the value with the largest error, corrupted ones first; without a truth, the one farthest from the honest mean"},
+		"explain the decision with the largest error, preferring corrupted decisions; if there is no true value, the one farthest from the honest mean"},
 	{0},
 };
 
@@ -194,7 +194,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 
 const struct command command_why = {
 	COMMAND("why", 1, 1),
-	.summary = "explain an item's latency and value, or why it has no answer",
+	.summary = "explain an item's latency and decision, or why it was never answered",
 	.usage = "FILE.h5|SCENARIO [--item N | --worst] [--run R] [--set KEY=VALUE]...",
 	.example = "  synod why three-attacks --worst\n"
 			   "      the reports behind the decision with the largest error, and its cause\n"
