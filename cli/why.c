@@ -70,7 +70,7 @@ static bool explain(
 	} else if (why->latency.item >= 0) {
 		complain("item %lld has no answer, and no request for it was submitted to the protocol", why->latency.item);
 	} else if (n_waiting > 0) {
-		complain("no item was accepted in run %lld; `--item %zu` shows what the first one waited for", run, first);
+		complain("no item was accepted in run %lld; `--item %zu` shows what the first one was waiting for", run, first);
 	} else {
 		complain("run %lld has no items", run);
 	}

@@ -428,16 +428,15 @@ static void print_bytes(const struct calibration *it, FILE *out)
 		fprintf(out, "# Bytes: `receive_per_mb` is estimated from %zu large messages of the kind %s that waited.\n",
 			byte->found.n, it->log->kinds[byte->kind]);
 	} else if (isnan(byte->most)) {
-		fprintf(out, "# Bytes: the log cannot show `receive_per_mb`, since hardly any message has %d bytes.\n",
+		fprintf(out, "# Bytes: `receive_per_mb` cannot be estimated, since too few messages have at least %d bytes.\n",
 			LARGE_BYTES);
 	} else {
 		fprintf(out,
-			"# Bytes: the log cannot show `receive_per_mb`, except that it is at most %s. The delay or the bandwidth "
-			"includes it.\n",
+			"# Bytes: the log shows only that `receive_per_mb` is at most %s. The delay or the bandwidth includes it.\n",
 			time_text(1e6 * byte->most).text);
 	}
 	fputs(
-		"# Capacity: the window of a connection is not estimated. `synod calibrate --to` fits such keys to a load test.\n",
+		"# Capacity: the transport's window size is not estimated. To fit it to a load test, use `synod calibrate --to`.\n",
 		out);
 }
 
@@ -474,13 +473,13 @@ static void print_intervals(const struct calibration *it, struct tally lost, FIL
 			"`verify`%s.\n",
 			it->work.receive.n, it->work.copies_each > 0 ? "; only the sum of `sign` and `send` is certain" : "");
 	} else {
-		fputs("#\n# CPU: no message waited for an earlier one, so that costs are unknown; the delay includes "
-			  "them.\n",
+		fputs("#\n# CPU: no message queued behind another, so CPU costs cannot be separated from the network delay.\n",
 			out);
 	}
 	print_bytes(it, out);
 	if (!sizes_differ(it->log) && it->card.low <= 0) {
-		fputs("# Network interface: all messages have about the same size, so that the bandwidth is unknown.\n", out);
+		fputs(
+			"# Network interface: all messages have about the same size, so the bandwidth cannot be estimated.\n", out);
 	} else if (it->card.low <= 0) {
 		fputs("# Network interface: large messages take no longer than small ones.\n", out);
 	}
@@ -618,7 +617,7 @@ static void place_clients(struct calibration *it, const char *matrix, FILE *out)
 		return;
 	}
 	fputs(
-		"#\n# Clients have the same delay as validators, so each request takes one more round trip than its commit.\n",
+		"#\n# Clients get the same network delay as validators, so a request's latency is its commit time plus one round trip.\n",
 		out);
 	if (it->log->n_nodes > n) {
 		return;

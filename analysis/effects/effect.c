@@ -353,15 +353,15 @@ static void print_kpis(const struct effect *effect)
 static void print_items(const struct effect *effect)
 {
 	const struct changes *changes = &effect->changes;
-	fprintf(
-		effect->out, "\nOf %" PRIu64 " items, %" PRIu64 " got another decision", changes->n_items, changes->n_values);
+	fprintf(effect->out, "\nOf %" PRIu64 " items, %" PRIu64 " had a different decision", changes->n_items,
+		changes->n_values);
 	if (changes->n_values > 0) {
 		fprintf(effect->out, " (the first: item %lld of replication %lld)", changes->first_item,
 			changes->first_replication);
 	}
 	fprintf(effect->out,
-		", %" PRIu64 " another latency. By the end of the run, %" PRIu64
-		" were answered only with the attack or fault, and %" PRIu64 " only without\n",
+		", %" PRIu64 " a different latency. By the end of the run, %" PRIu64
+		" were answered only with the attack or fault, and %" PRIu64 " only without it.\n",
 		changes->n_latencies, changes->n_only_with, changes->n_only_without);
 }
 
@@ -416,8 +416,9 @@ static void print_validators(const struct effect *effect)
 	if (table.n_cells > 0) {
 		fprintf(effect->out, "\nmean latency of the items submitted at each validator, in ms%s\n%s\n",
 			n > VALIDATORS_SHOWN ? " (largest changes)" : "",
-			effect->changes.has_moves ? "some items moved to another validator, and count for the one that they left\n"
-									  : "");
+			effect->changes.has_moves
+				? "items that the attack or fault moved to another validator are attributed to their original one\n"
+				: "");
 	}
 	text_table_print(&table, text_screen_width(TEXT_WIDTH), effect->out);
 	free(all);
@@ -428,7 +429,7 @@ static void print_repetitions(const struct effect *effect)
 	if (scenario_repeating(scenario_point(effect->arms[0].file, effect->point)) !=
 		scenario_repeating(scenario_point(effect->arms[1].file, effect->point))) {
 		fprintf(effect->out,
-			"\nnote: %s also turns on the repetition of messages; with `network.repetitions: always`, both runs have it\n",
+			"\nnote: %s also turns on retransmissions; set `network.repetitions: always` to have them in both runs\n",
 			effect->name);
 	}
 }

@@ -138,7 +138,7 @@ static void print_overall_fully(const struct stats_table *table, size_t part)
 			snprintf(note, sizeof(note), "partial eta^2 = %.4f", pairs->partial_eta_squared);
 			print_test(table->out, "repeated-measures ANOVA", &pairs->anova, pairs->corrected_p, note);
 			fprintf(table->out,
-				"  %-23s  assumes normal errors (Shapiro-Wilk %s); p is corrected for unequal spread (epsilon = %.2f)\n",
+				"  %-23s  assumes normal errors (Shapiro-Wilk %s); p is corrected for non-sphericity (epsilon = %.2f)\n",
 				"",
 				isnan(pairs->normal_p)      ? "needs 3 to 5000 values"
 					: pairs->normal_p < .05 ? "rejects this"
@@ -246,15 +246,14 @@ static void print_column_notes(const struct stats_table *table)
 			table->full && all->paired ? " r: rank-biserial correlation." : "");
 	} else if (all->paired) {
 		fprintf(table->out,
-			"t-test: paired t-test. ranks: Wilcoxon signed-rank test. Holm: p of the rank test, adjusted for %zu "
-			"comparison%s. d_z: mean difference / its standard deviation.%s%s\n",
+			"t-test: p-value of the paired t-test. ranks: p-value of the Wilcoxon signed-rank test. Holm: the latter, adjusted for %zu comparison%s. d_z: effect size (mean difference / its standard deviation).%s%s\n",
 			n, s, table->full ? " r: rank-biserial correlation." : "", more);
 	} else {
 		fprintf(table->out,
-			"Welch: p of Welch's t-test; Holm: the same, adjusted for %zu comparison%s. ranks: p of the Mann-Whitney "
-			"test; `of ranks`: the same, adjusted. g: Hedges' g, difference / standard deviation.%s%s\n",
+			"Welch: p-value of Welch's t-test; Holm: the same, adjusted for %zu comparison%s. ranks: p-value of the Mann-Whitney test; `of ranks`: the same, adjusted. g: Hedges' g, difference / standard deviation.%s%s\n",
 			n, s,
-			table->full ? " Tukey: adjusted for all pairs of a table, assumes equal variances. delta: Cliff's." : "",
+			table->full ? " Tukey: adjusted for all pairs of a table, assumes equal variances. delta: Cliff's delta."
+						: "",
 			more);
 	}
 	if (table->any_doubt) {

@@ -92,7 +92,7 @@ static void print_end(const struct beside *beside, FILE *out)
 	}
 	if (beside->n_known > 0) {
 		fprintf(out,
-			"n counts identical runs too. errors: the difference from theory in standard errors; it is above %d at %zu of %zu points.\n",
+			"n includes identical runs. errors: the difference from theory in standard errors; it is above %d at %zu of %zu points.\n",
 			FAR, beside->n_far, beside->n_known);
 	}
 }

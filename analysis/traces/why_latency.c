@@ -153,7 +153,7 @@ static void print_keys(const struct latency_story *story, enum path_part part)
 		const struct keyed_wait *wait = &story->waits[i];
 		if (wait->part == part) {
 			assert(wait->sum_ns <= parts->sums_ns[part]);
-			printf("  %14s    %7s  %-12s of these, %.6f ms ended with the timer of `%.*s`\n", "", "", "",
+			printf("  %14s    %7s  %-12s of which %.6f ms were spent waiting for the timer `%.*s`\n", "", "", "",
 				ms(wait->sum_ns) / (double)parts->n_items, main_key_length(wait->key), wait->key);
 		}
 	}

@@ -314,7 +314,8 @@ const char *vary_attacks(const struct scenario_file *file, struct variation *var
 		is_even &= n == 0 || n == file->n_points;
 	}
 	if (!has_attackers || !is_any) {
-		return has_attackers ? "the scenario states it" : "there is no attack on reports";
+		return has_attackers ? "the scenario already uses it"
+							 : "these replace an attack on reports, and the scenario has none";
 	}
 	for (size_t k = 0; k < file->sweep.n_keys && variation->kind == VARIES_PLACEBO; k++) {
 		if (strcmp(attack_key_of(file->sweep.keys[k].path).param, "within") == 0) {

@@ -328,8 +328,8 @@ static void print_prediction_remarks(const struct fit *fit, FILE *out)
 			"fit fewer keys.\n",
 			out);
 	} else if (has_ranges) {
-		fputs("\nA likely range holds nine of ten measurements if the errors are like those of the rows that were left "
-			  "out.\n",
+		fputs(
+			"\nA likely range is a 90 % prediction interval, which assumes that the errors are like those of the held-out rows.\n",
 			out);
 	}
 	for (size_t column = 0; column < fit->n_columns; column++) {

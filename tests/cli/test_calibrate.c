@@ -82,7 +82,7 @@ TEST(known_cards_are_found)
 		snprintf(network, sizeof(network), "latency: {kind: %s}, bandwidth: 100 Mbit/s", laws[i]);
 		struct output output = calibrated(network, COSTS);
 		within(output.out, "bandwidth: ", 100, .03);
-		assert_non_null(strstr(output.out, "the log cannot show `receive_per_mb`"));
+		assert_non_null(strstr(output.out, "the log shows only that `receive_per_mb` is at most"));
 		within(output.out, i < 2 ? "median: " : "mean: ", i < 2 ? 2 : 3, .01);
 		within(output.out, i < 2 ? "sigma: " : "min: ", i == 0 ? .3 : i == 1 ? .05 : 1, .02);
 		within(output.out, " receive: ", 90, .001);

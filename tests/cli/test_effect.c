@@ -23,13 +23,14 @@ static int prepare(void **state)
 
 TEST(a_lie_changes_values_alone)
 {
-	expect("$SYNOD effect s.yaml --without attacks.0", 0, "Of 180 items, 180 got another decision (the first: item 0");
+	expect(
+		"$SYNOD effect s.yaml --without attacks.0", 0, "Of 180 items, 180 had a different decision (the first: item 0");
 	expect("$SYNOD effect s.yaml --without attacks.0 | grep 'identical in every pair'", 0, "latency_mean_s");
 }
 
 TEST(a_slow_node_changes_times_alone)
 {
-	expect("$SYNOD effect s.yaml --without faults.0", 0, "Of 180 items, 0 got another decision, ");
+	expect("$SYNOD effect s.yaml --without faults.0", 0, "Of 180 items, 0 had a different decision, ");
 	expect("$SYNOD effect s.yaml --without faults.0 | grep latency_mean_s", 0, "+");
 }
 
@@ -49,7 +50,7 @@ TEST(items_and_validators_are_told)
 TEST(what_never_began_did_nothing)
 {
 	expect("$SYNOD effect s.yaml --without faults.1", 0, "no effect: every KPI is identical in every pair");
-	expect("$SYNOD effect s.yaml --without faults.1", 0, "0 got another decision, 0 another latency");
+	expect("$SYNOD effect s.yaml --without faults.1", 0, "0 had a different decision, 0 a different latency");
 }
 
 /* Faults keep their numbers if one of them does not happen at a point. */

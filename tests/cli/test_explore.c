@@ -210,9 +210,9 @@ TEST(a_known_limit_is_no_finding)
 	write_file("chained.yaml",
 		"validators: 4\nprotocol: chained-hotstuff\nnetwork: {latency: 10 ms}\nworkload: requests\nstop: {items: 3}\n");
 	expect("$SYNOD explore chained.yaml --runs 60 -j 1 >out.txt && cat out.txt", 0, "four honest leaders in a row");
-	expect("cat out.txt", 0, "Each has 4 validators and");
-	expect("cat out.txt", 0, "7 of the 3645 small cases");
-	expect("cat out.txt", 0, "Nothing was found: no invariant broke. Other");
+	expect("cat out.txt", 0, "Each schedule has 4 validators and");
+	expect("cat out.txt", 0, "7 of the 3645 cases");
+	expect("cat out.txt", 0, "Nothing was found: no invariant was violated. Other");
 }
 
 TEST(a_finding_is_written_before_the_search_ends)
@@ -362,7 +362,7 @@ TEST(a_flaw_after_a_long_calm_time_is_found)
 		"promises: {progress: off}\n");
 	expect("$SYNOD explore trusts.yaml --runs 2304 --first -j 1 >trusts.txt; cat trusts.txt", 0, "agreement broke");
 	expect("cat trusts.txt", 0, "The longest schedule has 200 items. In ");
-	expect("$SYNOD explore trusts.yaml --runs 20", 0, "No schedule has a long calm time before its faults");
+	expect("$SYNOD explore trusts.yaml --runs 20", 0, "No schedule has a long fault-free start");
 }
 
 /* A view change lies between the write's request and the read, and its reasons must not take the write's place. */

@@ -93,7 +93,7 @@ TEST(runs_that_differ_are_not_searched)
 TEST(a_finding_that_does_not_repeat_says_so)
 {
 	expect(EXPLORE "--set protocol.flaw=rare -o rare >said; grep -c 'shows it again' said; cat said", 0,
-		"This run does not repeat");
+		"This run is not reproducible");
 	expect("grep -c 'shows it again' said", 1, "0\n");
 	expect("ls rare/execution.yaml", 0, NULL);
 }

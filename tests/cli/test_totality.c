@@ -121,7 +121,7 @@ TEST(restarted_validators_and_runs_by_time_are_judged)
 
 TEST(the_search_notes_it_or_counts_it)
 {
-	expect(EXPLORE "-o noted", 0, "This is no violation");
+	expect(EXPLORE "-o noted", 0, "This is not a violation");
 	expect("$SYNOD run noted/totality.yaml --strict", 1, "stays behind");
 	expect(EXPLORE "--first --strict", 1, "breaks totality");
 	expect(EXPLORE "--first --set protocol.promises=on", 1, "breaks totality");

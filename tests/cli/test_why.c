@@ -18,7 +18,7 @@ TEST(a_wrong_value_has_its_cause)
 	expect(WORST, 0, "The quorum.");
 	expect(WORST "--set workload.quorum=n", 0, "within this bound");
 	expect(WORST "--set 'workload={kind: readings, quorum: n, data: {kind: walk, noise: 50}, max_error: 0}' | xargs", 0,
-		"shift the aggregate. The attack need not be the reason");
+		"shift the aggregate. The attack may not be the cause");
 	expect(WORST "--set attacks.0.count=4", 0, "Too many attackers.");
 	expect(WORST "--set workload.quorum=n --set aggregator=mean --set scorer=z-score", 0, "The scorer's mistake.");
 	expect(WORST "--set attacks.0.count=5 --set aggregator=mean --set scorer=mad", 0, "Too many attackers.");
@@ -62,7 +62,7 @@ TEST(equivocation_bounds_and_harmless_errors_are_named)
 		"--set protocol=none --set 'attacks=[{kind: targeted, offset: 7, nodes: [1], heard_by: half}]' >out; grep -c equivocates out | grep -x 1 && grep '^v1 .*equivocates' out && cat out",
 		0, "one validator's view");
 	expect(WORST "--set aggregator=krum --set workload.quorum=n >out; grep 'faulty` (2 ' out && cat out", 0,
-		"need not use all");
+		"may ignore some of them");
 	expect(WORST "--set workload.tolerance=1000 >out; ! grep ^cause: out && cat out", 0, "\nrisk:");
 }
 
@@ -137,7 +137,7 @@ TEST(a_wait_has_the_key_of_its_timer)
 	static const char *const cases[][2] = {
 		{"--set protocol=none", "700.000000 .* deadline (.workload.deadline.)"},
 		{"--set protocol=raft", "700.000000 .* deadline (.workload.deadline.)"},
-		{"--set protocol=pbft", "of these, 700.000000 ms ended with the timer of .workload.deadline."},
+		{"--set protocol=pbft", "of which 700.000000 ms were spent waiting for the timer .workload.deadline."},
 		{"--set 'workload={kind: vector, reports: sealed, seal: 600 ms}'", "600.000000 .* (.workload.seal.)"},
 		{"--set 'workload={kind: fltrain, rounds: 2, compute: 9 s}'", "9000.000000 .* (.workload.compute."},
 		{"--set 'workload={kind: fltrain, rounds: 2, quorum: n, patience: 7}'",

@@ -98,7 +98,7 @@ def read_account(text):
         failed = [name for name, heading in HEADINGS.items() if paragraph.startswith(heading)]
         if failed:
             findings[failed[0]] = shlex.split(re.search(r"\((--set .*)\):", paragraph)[1])[1::2], paragraph
-        elif paragraph.startswith("Nothing fails with "):
+        elif paragraph.startswith("No conclusion fails under these variations: "):
             passes |= {name for name in HEADINGS if name in paragraph}
         elif not paragraph.startswith("The study"):
             others.append(paragraph.partition(", since ")[0])
