@@ -49,7 +49,7 @@ void vote_notes(const struct summary *summary, struct note_list *notes)
 		summary_say(summary,
 			NOTE("ties",
 				PHRASE("%s%s", most_of(summary, "ties", "item").text,
-					has_rows ? ", in one or many rows of a vector," : "")),
+					has_rows ? " (in at least one row of a vector)" : "")),
 			notes);
 	}
 	if (select_count(summary, &left_out)) {

@@ -117,11 +117,12 @@ void final_wait_notes(const struct lab *lab)
 	} else if (lab->ending.stalled && lab->scenario->stop.time_ns == SIM_NEVER) {
 		outside_add_note(lab->environment,
 			NOTE("depends-on-guard", "for `liveness_bound` (30 s if that is off)", "throughput, availability and costs",
-				"Set `stop.time` to compare them over the same time"));
+				"Set `stop.time` to compare runs over the same time"));
 	} else if (lab->ending.stalled) {
 		outside_add_note(lab->environment,
 			NOTE("depends-on-guard", "until `stop.time`", "throughput and availability",
-				"Costs count until the stall is noticed, at the latest after `liveness_bound`"));
+				"Compare only runs with the same `stop.time`. Costs are counted until the stall is detected, "
+				"which takes at most `liveness_bound`"));
 	}
 	if (arrivals_end_in_outage(lab)) {
 		outside_add_note(lab->environment, NOTE("arrivals-end-in-fault"));

@@ -236,7 +236,7 @@ static void note_trace(const struct lab *lab, const struct param *param)
 		note_stop(lab, PHRASE("`%s` has only %zu arrivals", key.text, (*table)->n_rows));
 	} else if (has_default_stop(lab) && (*table)->n_rows > STOP_ITEMS_DEFAULT) {
 		note(lab, key.text, PHRASE("its end, after %zu arrivals", (*table)->n_rows),
-			PHRASE("the default `stop.items` is %d. State a larger one", STOP_ITEMS_DEFAULT));
+			PHRASE("the default `stop.items` is %d. Set a larger one", STOP_ITEMS_DEFAULT));
 	}
 }
 

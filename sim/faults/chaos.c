@@ -566,5 +566,5 @@ const struct fault fault_chaos = {
 		.finish = finish, .facts = "disturbs whole views, loses messages"},
 	.schedule = schedule,
 	.draw = draw,
-	.idle_reason = "it drew no message to disturb",
+	.idle_reason = "no message was randomly selected to be disturbed",
 };

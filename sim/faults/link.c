@@ -241,7 +241,7 @@ const struct fault fault_duplicate = {
 		.summary = "messages arrive more than once", .finish = fault_finish_window, .facts = "repeats messages"},
 	.schedule = duplicate_schedule,
 	.draw = duplicate_draw,
-	.idle_reason = "it drew no message to duplicate",
+	.idle_reason = "no message was randomly selected to be duplicated",
 };
 
 /* reorder */
@@ -291,7 +291,7 @@ const struct fault fault_reorder = {
 		.summary = "some messages are delayed, and later ones overtake them", .finish = fault_finish_window,
 		.facts = "delays messages"},
 	.schedule = reorder_schedule,
-	.idle_reason = "it drew no message to delay",
+	.idle_reason = "no message was randomly selected to be delayed",
 };
 
 /* stabilise: partial synchrony with an unknown global stabilisation time. Source: [dwork1988]. */
@@ -361,5 +361,5 @@ const struct fault fault_stabilise = {
 		.facts = "loses messages at random if loss > 0"},
 	.schedule = stabilise_schedule,
 	.draw = stabilise_draw,
-	.idle_reason = "it delayed and lost no message",
+	.idle_reason = "it neither delayed nor lost a message",
 };

@@ -80,7 +80,7 @@ const struct fault fault_loss = {
 		.summary = "messages are lost at random, independently for each receiver", .finish = fault_finish_window,
 		.facts = "loses messages, loses messages at random, may spare clients, works in meshes"},
 	.schedule = loss_schedule,
-	.idle_reason = "it drew no message to lose",
+	.idle_reason = "no message was randomly selected to be lost",
 };
 
 const struct fault fault_corrupt = {
@@ -89,5 +89,5 @@ const struct fault fault_corrupt = {
 				   "them",
 		.finish = fault_finish_window, .facts = "loses messages, loses messages at random, may spare clients"},
 	.schedule = corrupt_schedule,
-	.idle_reason = "it drew no message to corrupt",
+	.idle_reason = "no message was randomly selected to be corrupted",
 };

@@ -10,7 +10,8 @@
 
 #define SENTENCE_BYTES 120
 #define TOO_FEW_HONEST \
-	"some honest validators mixed more false values than their aggregator tolerates among so few values. "
+	"some honest validators received too few honest values, so the falsified ones exceeded what their " \
+	"aggregator tolerates. "
 
 void guarantee_start(struct exchange *exchange)
 {
@@ -99,7 +100,7 @@ static const char *too_many_liars(const struct exchange *exchange, char room[SEN
 {
 	if (exchange->settings->is_dolev) {
 		snprintf(room, SENTENCE_BYTES,
-			"honest validators have more Byzantine peers than their aggregator tolerates, which is `faulty` = %u",
+			"honest validators have more Byzantine peers than their aggregator tolerates (`faulty` = %u)",
 			exchange->port->nodes[0].n_faulty);
 		return room;
 	}
@@ -118,13 +119,13 @@ void guarantee_remark(const struct exchange *exchange)
 	char room[SENTENCE_BYTES];
 	const char *const notes[RANGE_PARTS] = {
 		[RANGE_VALIDATORS] = too_many_liars(exchange, room),
-		[RANGE_GAPS] = TOO_FEW_HONEST "Gaps are the cause",
+		[RANGE_GAPS] = TOO_FEW_HONEST "Gaps in the data are the cause",
 		[RANGE_CRASHES] = TOO_FEW_HONEST "Crashes are the cause",
 		[RANGE_QUORUM] = TOO_FEW_HONEST "Honest values were lost or late: see `protocol.wait` and `protocol.deadline`",
 		[RANGE_SCORER] =
-			"some validators left the range of the honest values that they mixed. The weights of the links favour the attackers",
+			"some validators left the range of the honest values that they combined. The weights of the links favour the attackers",
 		[RANGE_AGGREGATOR] =
-			"some validators left the range of the honest values that they mixed, so the aggregator does not "
+			"some validators left the range of the honest values that they combined, so the aggregator does not "
 			"keep its guarantee: check its code, and the bound that it declares",
 	};
 	for (enum range_part part = RANGE_VALIDATORS; part < RANGE_PARTS; part++) {

@@ -249,16 +249,20 @@ static void report_unpaid(
 	if (at > 0) {
 		outside_add_note(outside, NOTE("unpaid-rewards", "rewards", text));
 	} else if (n_open > 0) {
-		outside_add_note(
-			outside, NOTE("unpaid-rewards", PHRASE(SESSIONS, n_open, n), "were unpaid when the run ended"));
+		outside_add_note(outside,
+			NOTE("unpaid-rewards", PHRASE(SESSIONS, n_open, n),
+				"were unpaid when the run ended, so the KPIs of rewards do not include them. Run longer, or use "
+				"fewer sessions"));
 	} else if (n_unearned > 0) {
 		outside_add_note(outside,
 			NOTE("unpaid-rewards", PHRASE(SESSIONS, n_unearned, n),
-				"paid nothing, because no validator earned a share: check the reward rule, and whether items were decided during them"));
+				"paid nothing, because no validator earned a share. Check the reward rule, and whether any "
+				"items were decided during these sessions"));
 	} else if (n_idle > 0) {
 		outside_add_note(outside,
 			NOTE("unpaid-rewards", PHRASE(SESSIONS, (size_t)n_idle, n),
-				"paid only for presence, because no contribution was judged during them"));
+				"paid only for presence, because no contribution was judged during them. Their rewards say "
+				"nothing about the quality of the work, so check whether items were decided in that time"));
 	}
 }
 

@@ -83,12 +83,12 @@ static bool has_lost_class(const struct fl_nodes *training)
 static const char *advice_for(const struct fl_nodes *training, const char *usual)
 {
 	if (has_old_gradients(training) && training->shared->settings->optimiser != OPTIMISER_SGD) {
-		return "its gradients were old (`gradient_age_mean`), so set `workload.optimiser: sgd`, or a much lower "
-			   "`workload.rate`";
+		return "set `workload.optimiser: sgd`, or a much lower `workload.rate`, since its gradients were stale "
+			   "(`gradient_age_mean`)";
 	}
 	if (has_old_gradients(training)) {
-		return "its gradients were old (`gradient_age_mean`), so lower `workload.rate`, or raise `workload.stale_power` "
-			   "or `workload.quorum`";
+		return "lower `workload.rate`, or raise `workload.stale_power` or `workload.quorum`, since its gradients were "
+			   "stale (`gradient_age_mean`)";
 	}
 	if (plugin_declares(&training->shared->aggregator, "clips to a radius")) {
 		return "check `workload.rate`, or raise `aggregator.tau`, which also clips the honest updates";
@@ -105,8 +105,8 @@ static const char *advice_on_risen_loss(const struct fl_nodes *training, bool ha
 			   "aggregator may discard the gradients of whole classes";
 	}
 	if (has_lost_class(training)) {
-		return "the nodes' data differ, and the aggregator may discard the gradients of whole classes, so compare with "
-			   "`aggregator: mean`";
+		return "try `aggregator: mean`, since the nodes' data differ, and the aggregator may discard the gradients of "
+			   "whole classes";
 	}
 	return training->n_honest_stale > 0 ? "raise `workload.quorum`, or lower `workload.rate`" : "lower `workload.rate`";
 }

@@ -73,7 +73,8 @@ static void note_unpaid(struct outside *outside, const struct uptime_outside *ow
 	if (n_unpaid > UNPAID_NOTED * n_checks) {
 		outside_add_note(outside,
 			NOTE_ON(PAY_KPIS, "unpaid-items", PHRASE("%.0f of %.0f checks", n_unpaid, n_checks), "were not paid",
-				PHRASE("the deposit of their website was used up: raise `workload.fund`%s",
+				PHRASE("the deposit of their website was used up. This lowers the validators' earnings. Raise "
+					   "`workload.fund`%s",
 					own->settings->top_up ? "" : ", or set `workload.top_up: on`")));
 	}
 	if (left_over > UNPAID_NOTED * (earned + left_over)) {
@@ -81,13 +82,14 @@ static void note_unpaid(struct outside *outside, const struct uptime_outside *ow
 			NOTE_ON(PAY_KPIS, "unpaid-items",
 				PHRASE("%.0f %% of the websites' payments", 100 * left_over / (earned + left_over)),
 				"reached no validator",
-				"the contract rounds each share down to a whole per cent: this loses less with fewer `validators`"));
+				"the contract rounds each share down to a whole per cent. This lowers the validators' earnings, "
+				"but less so with fewer `validators`"));
 	}
 	if (unclaimed > UNCLAIMED_NOTED * earned && own->settings->claim_ns != SIM_NEVER) {
 		outside_add_note(outside,
 			NOTE_ON("paid", "unpaid-items", PHRASE("%.0f %% of the earnings", 100 * unclaimed / earned),
 				"are missing from `paid`",
-				"validators had not claimed them by the end: lower `workload.claim`, or run longer"));
+				"validators had not claimed them by the end. Lower `workload.claim`, or run longer"));
 	}
 }
 
