@@ -117,7 +117,7 @@ static const char *search(struct reader *reader, const struct tree *value)
 	bool same = is_beside && is_here && first.st_dev == second.st_dev && first.st_ino == second.st_ino;
 	bool from_file = value->place.source && value->place.source->has_lines;
 	if (is_here && !same && is_beside != from_file) {
-		diagnostics_warning(reader->diagnostics, value->place, "taken: %s%s", is_beside ? beside : name,
+		diagnostics_warning(reader->diagnostics, value->place, "using the file %s%s", is_beside ? beside : name,
 			is_beside ? ", beside the scenario, not the file of this name in the current folder"
 					  : " in the current folder, since the scenario's folder has no such file");
 	}

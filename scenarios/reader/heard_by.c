@@ -86,7 +86,7 @@ static void note_unheard(struct reader *reader, const struct tree *root, const s
 	}
 	if (is_unheard) {
 		diagnostics_warning(reader->diagnostics, tree_get(root, "attacks")->values[i]->place,
-			"attacks.%zu.heard_by names no honest validator, so that the attack reaches nobody", i);
+			"attacks.%zu.heard_by lists no honest validator, so the attack reaches nobody. Add an honest one", i);
 	}
 }
 

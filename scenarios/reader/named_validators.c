@@ -184,8 +184,9 @@ static const struct tree *as_list(struct reader *reader, const struct tree *map,
 			others = map->values[i];
 		} else if (is_complete && find(reader, map->keys[i]->text) == NO_NAME &&
 			names_source(reader, map->keys[i], path)) {
-			diagnostics_warning(reader->diagnostics, map->keys[i]->place, "%s: left out: `%s`, which is no source",
-				path_text(path).text, excerpt(map->keys[i]->text).text);
+			diagnostics_warning(reader->diagnostics, map->keys[i]->place,
+				"%s: `%s` is ignored, because the data have no source of this name", path_text(path).text,
+				excerpt(map->keys[i]->text).text);
 		} else if (!read_key(reader, map->keys[i], &validator, path)) {
 			return NULL;
 		} else if (list->values[validator] == NULL) {

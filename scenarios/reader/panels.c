@@ -141,7 +141,7 @@ static void note_unswept(const struct sweep *sweep, const struct tree *panel, st
 					diagnostics, entry->place, "this panel names `%.*s`, which is not swept", (int)length, entry->text);
 			} else if (entry->text[length] == '=' && is_unswept_name(key, entry->text + length + 1)) {
 				diagnostics_warning(diagnostics, entry->place,
-					"this panel selects no run, since `%s` is no swept value of `%s`",
+					"this panel selects no run, since `%s` is not a swept value of `%s`",
 					excerpt(entry->text + length + 1).text, key->path);
 			}
 		}

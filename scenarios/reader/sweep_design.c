@@ -128,7 +128,8 @@ static bool read_table(struct design *design, const struct tree *name)
 		const char *unit, *key = split_heading(design->arena, table_column(table, column).name, &unit);
 		if (has_unclear_marks(table, column)) {
 			diagnostics_warning(design->diagnostics, name->place,
-				"%s: the points or commas under `%s` are taken to begin the decimals: write 1200 without a mark, or 1,2000 with a fourth decimal",
+				"%s: the points or commas under `%s` are read as decimal separators. To avoid doubt, write 1200 "
+				"without a separator, or 1,2000 with a fourth decimal",
 				excerpt(name->text).text, excerpt(key).text);
 		}
 		const struct tree *set = tree_at(design->root, key);
