@@ -17,7 +17,7 @@ static int compare_numbers(const void *a, const void *b)
 
 static void print_for_paper(const struct summary *summary, struct text_table *table, FILE *out)
 {
-	char caption[600], notes[CAVEATS_BYTES] = "The column of points counts those with a value.";
+	char caption[600], notes[CAVEATS_BYTES] = "The column of points gives the number of points that have a value.";
 	snprintf(caption, sizeof(caption), "%sThe range of the means over a sample of %zu points of %zu keys.",
 		summary_title(summary).text, summary->n_points, summary->n_keys);
 	pivot_caveats(&summary->cells->pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, notes, sizeof(notes));
