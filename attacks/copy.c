@@ -179,8 +179,8 @@ const struct attack attack_mimic = {
 		.facts =
 			"depends on the order of reports, depends on the order of classes if pick != fixed, replaces earlier lies",
 		.finish = attack_finish},
-	.knows = "all honest predictions before the attackers send theirs (rushing). Colluders coordinate. The attack "
-			 "replaces the results of attacks listed before it",
+	.knows = "all honest predictions before the attackers send theirs (rushing). The attackers collude. The attack "
+			 "overwrites the values of any attacks listed before it",
 	.is_candidate = true,
 	.craft = mimic_craft,
 	.craft_single = mimic_craft_single,
@@ -228,8 +228,9 @@ const struct attack attack_free_rider = {
 			"depends on the order of reports if copies = participant, replaces earlier lies if copies = participant, "
 			"remembers items if copies = decision",
 		.finish = attack_finish},
-	.knows = "the prediction of one honest participant before the attacker sends its own (rushing), or the latest "
-			 "decision. The attacker needs no predictor. The attack replaces the results of attacks listed before it",
+	.knows =
+		"the prediction of one honest participant before the attacker sends its own (rushing), or the latest "
+		"decision. The attacker needs no predictor. The attack overwrites the values of any attacks listed before it",
 	.is_candidate = true,
 	.craft = free_rider_craft,
 	.effortless = true,

@@ -119,7 +119,7 @@ const struct attack attack_collude = {
 		.summary = "helps an equivocating leader: it sends each validator a vote for whichever proposal that "
 				   "validator received",
 		.finish = split_finish},
-	.knows = "all messages of the run's equivocators. Without an equivocator, the attacker follows the protocol",
+	.knows = "all messages of the validators that equivocate. If none does, the attacker follows the protocol",
 	.tamper = collude_tamper,
 	.needs = collude_needs,
 	.groups_default = GROUPS_GIVEN,

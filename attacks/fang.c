@@ -47,8 +47,8 @@ const struct attack attack_fang = {
 				   "honest predictions if their mean is positive, and just above them if it is negative",
 		.facts = "treats each number alone, depends on chance, depends on the order of classes, replaces earlier lies",
 		.finish = attack_finish},
-	.knows = "all honest predictions before the attackers send theirs (rushing). Colluders coordinate. The attack "
-			 "replaces the results of attacks listed before it",
+	.knows = "all honest predictions before the attackers send theirs (rushing). The attackers collude. The attack "
+			 "overwrites the values of any attacks listed before it",
 	.craft = fang_craft,
 	.effortless = true,
 };

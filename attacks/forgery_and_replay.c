@@ -59,7 +59,7 @@ const struct attack attack_forge_certificate = {
 				   "messages",
 		.finish = attack_nodes_finish},
 	.knows = "the message formats. The attacker does not have others' keys, so receivers reject the forged "
-			 "certificates (KPI `refused`). A false checkpoint counts as one vote, the attacker's own",
+			 "certificates (KPI `refused`). A forged checkpoint carries only the attacker's own vote",
 	.tamper = forge_tamper,
 	.needs = forge_needs,
 	.memory_size = sizeof(struct forge_memory),
@@ -112,7 +112,7 @@ const struct attack attack_bend_certificate = {
 	.plugin = {PLUGIN("bend-certificate", bend_params, struct attack_bend_certificate),
 		.summary = "sends incomplete or outdated certificates in view changes, new views and proposals",
 		.finish = bend_finish},
-	.knows = "only valid signed messages. Receivers cannot detect that some are missing",
+	.knows = "the valid signed messages that it has received. Receivers cannot detect that it leaves some of them out",
 	.tamper = bend_tamper,
 	.needs = bend_needs,
 	.groups_default = GROUPS_HALVES,
@@ -217,7 +217,7 @@ const struct attack attack_replay = {
 	.plugin = {PLUGIN("replay", replay_params, struct attack_replay),
 		.summary = "replays its own old messages to the validators that originally received them",
 		.finish = attack_nodes_finish},
-	.knows = "copies of the last 256 messages that it has sent, unchanged",
+	.knows = "the last 256 messages that it has sent, which it can resend but not change",
 	.tamper = replay_tamper,
 	.memory_size = sizeof(struct replay_memory),
 };

@@ -71,8 +71,8 @@ const struct attack attack_gradient = {
 				   "that its prediction rises. In federated training, it perturbs its training samples so that "
 				   "their loss rises",
 		.facts = "replaces earlier lies, barely moves rows by default, follows the gradient", .finish = attack_finish},
-	.knows = "its own observation, and its own trained predictor with the gradient; not the predictions of others. "
-			 "The attack replaces the results of attacks listed before it",
+	.knows = "its own observation, and its own trained predictor with the gradient, but not the predictions of others. "
+			 "The attack overwrites the values of any attacks listed before it",
 	.uses_model = true,
 	.rewrite = gradient_rewrite,
 	.rewrite_probabilities = gradient_probabilities,

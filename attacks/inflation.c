@@ -28,7 +28,8 @@ const struct attack attack_inflation = {
 		.summary = "inflates its prediction by a given fraction, and adds a constant offset",
 		.facts = "takes slices, depends on the order of classes, lengthens gradients by default",
 		.finish = attack_finish},
-	.knows = "its own prediction; not those of others. The attack adds to the results of attacks listed before it",
+	.knows =
+		"its own prediction, but not those of others. The attack is applied on top of any attacks listed before it",
 	.is_candidate = true,
 	.rewrite = inflation_rewrite,
 };

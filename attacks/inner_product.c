@@ -35,8 +35,8 @@ const struct attack attack_inner_product = {
 		.summary = "inner product manipulation: all attackers send -epsilon times the mean of the honest predictions",
 		.facts = "takes slices, treats each number alone, depends on the order of classes, replaces earlier lies",
 		.finish = attack_finish},
-	.knows = "all honest predictions before the attackers send theirs (rushing). Colluders coordinate. The attack "
-			 "replaces the results of attacks listed before it",
+	.knows = "all honest predictions before the attackers send theirs (rushing). The attackers collude. The attack "
+			 "overwrites the values of any attacks listed before it",
 	.is_candidate = true,
 	.craft = inner_product_craft,
 	.craft_single = inner_product_craft_single,

@@ -131,9 +131,9 @@ const struct attack attack_label_flip = {
 	.plugin = {PLUGIN("label-flip", params, struct attack_label_flip), .when = "no part knows the truth",
 		.idle = "lowest|highest|within", .summary = "flips the labels of its own training samples",
 		.facts = "depends on the order of classes", .finish = attack_finish},
-	.knows = "its own training rows: its whole sample, or its share (1/n) of common rows. The attack affects each "
-			 "training "
-			 "between `from` and `until`; the first one is at 0 s",
+	.knows =
+		"its own training data, or its part (1/n) of the data if all validators share them. The attack affects each "
+		"training run between `from` and `until`; the first one is at 0 s",
 	.poison = label_flip_poison,
 	.knows_classes = true,
 	.fits = label_flip_fits,

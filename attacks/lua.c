@@ -205,8 +205,8 @@ const struct attack attack_lua = {
 	.plugin = {PLUGIN("lua", params, struct lua_settings),
 		.summary = "sends the predictions that your own Lua script computes", .finish = attack_finish,
 		.from_file = from_file, .self = offsetof(struct lua_settings, self)},
-	.knows = "all honest predictions before the attackers send theirs (rushing), and the attackers' own. Colluders "
-			 "coordinate. For vectors, the script is called for each number, unless it has `lie_vectors`",
+	.knows = "all honest predictions before the attackers send theirs (rushing), and the attackers' own. The attackers "
+			 "collude. For vectors, the script is called for each number, unless it has `lie_vectors`",
 	.craft = lua_craft,
 	.effortless = true,
 };
@@ -239,7 +239,7 @@ const struct attack attack_external = {
 		.summary = "sends the predictions that your own program computes; needs --allow-external",
 		.finish = attack_finish},
 	.knows =
-		"all honest predictions before the attackers send theirs (rushing), and the attackers' own. Colluders coordinate",
+		"all honest predictions before the attackers send theirs (rushing), and the attackers' own. The attackers collude",
 	.craft = external_craft,
 	.uses_truth = true,
 	.effortless = true,

@@ -174,8 +174,8 @@ static const struct param params[] = {
 };
 
 #define KNOWS \
-	"all honest predictions before the attackers send theirs (rushing); not the scorer and the aggregator. " \
-	"Colluders coordinate. The attack replaces the results of attacks listed before it"
+	"all honest predictions before the attackers send theirs (rushing), but not the scorer or the aggregator. " \
+	"The attackers collude. The attack overwrites the values of any attacks listed before it"
 
 const struct attack attack_min_max = {
 	.plugin = {PLUGIN("min-max", params, struct attack_gamma),

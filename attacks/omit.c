@@ -15,7 +15,8 @@ const struct attack attack_silent = {
 		.summary = "sends no messages at all, not even to its own client, but still receives and processes "
 				   "everything",
 		.finish = attack_nodes_finish},
-	.knows = "its own state. Other validators cannot distinguish it from a crashed node, but reports count it as live",
+	.knows =
+		"its own state. Other validators cannot distinguish it from a crashed node, but the results treat it as running",
 	.tamper = silent_tamper,
 	.effortless = true,
 };

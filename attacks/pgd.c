@@ -66,8 +66,9 @@ const struct attack attack_pgd = {
 		.summary = "projected gradient descent (PGD): perturbs the input of its own model in several gradient "
 				   "steps, by at most `epsilon` in total",
 		.facts = "replaces earlier lies, follows the gradient", .finish = attack_finish},
-	.knows = "its own observation, and its own trained predictor with the gradient (or finite differences); not the "
-			 "predictions of others. The attack replaces the results of attacks listed before it",
+	.knows =
+		"its own observation, and its own trained predictor with the gradient (or finite differences), but not the "
+		"predictions of others. The attack overwrites the values of any attacks listed before it",
 	.uses_model = true,
 	.rewrite = pgd_rewrite,
 };

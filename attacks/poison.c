@@ -89,7 +89,7 @@ const struct attack attack_poisoning = {
 		.summary = "poisons the training data by replacing some of its own samples with ones that have extreme "
 				   "features and labels",
 		.facts = "depends on the order of classes", .finish = attack_finish},
-	.knows = "its own training rows, and from them the ranges of features and labels. The attack affects each "
-			 "training between `from` and `until`; the first one is at 0 s",
+	.knows = "its own training samples, and from them the ranges of features and labels. The attack affects each "
+			 "training run between `from` and `until`; the first one is at 0 s",
 	.poison = poisoning_poison,
 };

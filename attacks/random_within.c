@@ -32,8 +32,8 @@ const struct attack attack_random_within = {
 				   "honest prediction",
 		.facts = "treats each number alone, depends on chance, depends on the order of classes, replaces earlier lies",
 		.finish = attack_finish},
-	.knows = "the smallest and the largest honest prediction before the attackers send theirs (rushing). Colluders "
-			 "coordinate. The attack replaces the results of attacks listed before it",
+	.knows = "the smallest and the largest honest prediction before the attackers send theirs (rushing). The attackers "
+			 "collude. The attack overwrites the values of any attacks listed before it",
 	.is_candidate = true,
 	.craft = random_within_craft,
 	.effortless = true,

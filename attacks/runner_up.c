@@ -49,8 +49,8 @@ const struct attack attack_runner_up = {
 		.summary = "all attackers back the wrong class that has the most support among honest validators, by voting "
 				   "for it or giving it probability 1",
 		.facts = "needs classes, depends on the order of classes, replaces earlier lies", .finish = attack_finish},
-	.knows = "the true class, and all honest predictions before the attackers send theirs (rushing). Colluders "
-			 "coordinate. The attack replaces the results of attacks listed before it",
+	.knows = "the true class, and all honest predictions before the attackers send theirs (rushing). The attackers "
+			 "collude. The attack overwrites the values of any attacks listed before it",
 	.craft = runner_up_craft,
 	.fits = runner_up_fits,
 	.effortless = true,

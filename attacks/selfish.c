@@ -140,10 +140,12 @@ const struct attack attack_no_reveal = {
 const char *attack_knows_sealed(const struct attack *attack)
 {
 	if (attack->craft != NULL) {
-		return "it sees the honest predictions of the latest closed item, not those of the current one";
+		return "the attacker sees the honest predictions of the latest closed item, not those of the current one";
 	}
 	if (attack->defers != NULL) {
-		return "it is refused, since a commitment hides its value";
+		return "the attack is not allowed, since a commitment hides the value of a report";
 	}
-	return attack->rewrite != NULL || attack->identities != NULL || attack->poison != NULL ? "it knows the same" : NULL;
+	return attack->rewrite != NULL || attack->identities != NULL || attack->poison != NULL
+		? "the attacker knows the same"
+		: NULL;
 }

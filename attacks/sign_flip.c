@@ -26,7 +26,8 @@ const struct attack attack_sign_flip = {
 		.summary = "sends its prediction with the opposite sign",
 		.facts = "takes slices, depends on the order of classes, only reverses gradients by default",
 		.finish = attack_finish},
-	.knows = "its own prediction; not those of others. The attack inverts the results of attacks listed before it",
+	.knows =
+		"its own prediction, but not those of others. The attack is applied on top of any attacks listed before it",
 	.is_candidate = true,
 	.rewrite = sign_flip_rewrite,
 };

@@ -124,8 +124,9 @@ const struct attack attack_targeted = {
 				   "wrong one instead",
 		.facts = "takes slices, depends on the order of classes, lengthens gradients by default",
 		.finish = attack_finish},
-	.knows = "its own honest prediction; not those of others. The attack changes the results of attacks listed "
-			 "before it",
+	.knows =
+		"its own honest prediction, but not those of others. The attack is applied on top of any attacks listed before "
+		"it",
 	.is_candidate = true,
 	.rewrite = targeted_rewrite,
 	.rewrite_probabilities = targeted_probabilities,

@@ -55,7 +55,7 @@ static void print_views(const char *kpi)
 	unsigned n = 0;
 	for (unsigned view = VIEW_RUN; view <= VIEW_REPLICA; view++) {
 		if ((views >> view & 1) != 0) {
-			printf("%s %s", n++ == 0 ? "; describes" : " or, in another workload,", words[view]);
+			printf("%s %s", n++ == 0 ? "; is measured for" : " or, in another workload,", words[view]);
 		}
 	}
 }
@@ -65,9 +65,10 @@ static void print_kpi(const struct kpi_list *kpis, size_t i, const char *value_u
 	const struct column column = kpi_column(kpis->kpis[i], value_unit);
 	print_column(&column);
 	print_views(column.name);
-	static const char *const covers[] = {"; covers only finished work", "", "; waits for events"};
-	printf(
-		"%s%s", covers[kpis->kpis[i]->covers], kpis->kpis[i]->neither_is_better ? "; neither direction is better" : "");
+	static const char *const covers[] = {
+		"; covers only finished work", "", "; is incomplete if the run ends before the event that it measures"};
+	printf("%s%s", covers[kpis->kpis[i]->covers],
+		kpis->kpis[i]->neither_is_better ? "; neither higher nor lower is better" : "");
 	const char *only[REGISTRIES_MAX], *heading = kpis->kpis[i]->shown.heading;
 	size_t n = kpi_bringers(kpis, i, only, REGISTRIES_MAX);
 	for (size_t k = 0; k < n; k++) {
@@ -395,11 +396,9 @@ static void print_overview(const struct lists *lists, bool is_long)
 		system_set_stdout(text_cut_end(&lines, ""));
 		printf("\n`synod list --long` prints all names.\n");
 	}
-	printf(
-		"\n"
-		"`synod list NAME` prints a list or a single entry of any list. `synod list keys` describes the "
-		"scenario's keys, `synod list scenarios` shows the scenarios that come with synod, and `synod list glossary` "
-		"explains the terms.\n");
+	printf("\n`synod list NAME` describes one of these lists, or a single entry such as `pbft`. `synod list keys` "
+		   "describes the scenario's keys, `synod list scenarios` shows the scenarios that come with synod, and "
+		   "`synod list glossary` explains the terms.\n");
 }
 
 static void print_kpis_briefly(void)

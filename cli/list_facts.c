@@ -11,13 +11,13 @@
 
 void list_facts(void)
 {
-	printf(
-		"facts\n\n"
-		"  a part declares `needs THING` or `offers THING`, and each need must be offered; these are the things\n\n");
+	printf("facts\n\n  a plugin declares `needs THING` or `offers THING`, and works only in a scenario that offers "
+		   "all that it needs; these are the things, each with the key that decides whether it is offered\n\n");
 	for (const struct fact_thing *thing = fact_things; thing->name != NULL; thing++) {
 		printf("  %-32s  depends on `%s`\n", thing->name, thing->holder);
 	}
-	printf("\n  a part may also declare these traits\n\n");
+	printf("\n  a plugin may also declare these traits, which tell synod how it behaves; `synod list NAME --json` "
+		   "prints those of one plugin\n\n");
 	for (const struct fact_trait *trait = fact_traits; trait->name != NULL; trait++) {
 		printf("  %-32s  %s\n", trait->name, trait->meaning);
 	}

@@ -6,7 +6,7 @@ static void print_declaration(const struct note_declaration *note)
 {
 	printf("  %-24s %s\n  %-24s %s priority", note->code, note->text, "", note_priority_name(note->priority));
 	if (note->kpis == NULL) {
-		printf("; its KPIs vary");
+		printf("; the KPIs that it concerns depend on the case");
 	} else if (note->kpis[0] != '\0') {
 		printf("; concerns `%s`", note->kpis);
 	}

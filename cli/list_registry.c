@@ -198,7 +198,7 @@ static void print_plugin(
 {
 	printf("\n  %s: %s\n", plugin->name, plugin->summary);
 	if (registry == &attack_registry) {
-		printf("    knows and can: %s\n", ((const struct attack *)plugin)->knows);
+		printf("    the attacker knows: %s\n", ((const struct attack *)plugin)->knows);
 		const char *sealed = attack_knows_sealed((const struct attack *)plugin);
 		if (sealed != NULL) {
 			printf("    with sealed reports: %s\n", sealed);
@@ -247,7 +247,8 @@ static bool shares_params(const struct registry *registry)
 /* Prints the requirement of networks that are not fully connected. */
 static void print_relaying(void)
 {
-	printf("\n  topologies other than full need network.gossip, which forwards messages, or the protocol `exchange`\n");
+	printf("\n  every topology except `full` needs either `network.gossip`, which forwards messages, or the protocol "
+		   "`exchange`\n");
 }
 
 /* The part of a long list that the plugin belongs to: attacks are grouped by target. "": the list has no parts. */
@@ -329,7 +330,7 @@ void list_registry(const struct registry *registry, bool is_long)
 	}
 	if (attacks || alike) {
 		printf("\n"
-			   "  keys that all of them have%s\n",
+			   "  parameters that all of them have%s\n",
 			attacks
 				? "; only attacks on predictions and training data have `confidence`, `lowest`, `highest` and `ramp`"
 				: "");

@@ -623,7 +623,7 @@ TEST(lists_what_there_is)
 	expect("$SYNOD list protocols", 0, "view_timeout");
 	expect("$SYNOD list keys", 0, "liveness_bound");
 	expect("$SYNOD list kpis", 0, "messages_per_instance");
-	expect("$SYNOD list attacks", 0, "knows and can");
+	expect("$SYNOD list attacks", 0, "the attacker knows");
 	/* Each once, by what it is on. */
 	expect("$SYNOD list", 0, "\nattacks      on predictions: random, ");
 	expect("$SYNOD list", 0, "\n             on nodes as a whole: crash-prone, twins");
