@@ -77,7 +77,8 @@ def judge(scenario, delay_s, protocol):
     if any(row["overloaded"] and row["items"] * row["transactions_per_item"] < .9 * BATCH * row["instances"]
            for row in rows):
         false.append("is called overloaded")
-    if "batch_delay" in study.call("show", "s.h5", "--summary"):
+    notes = json.loads(study.call("show", "s.h5", "--notes", "--json"))
+    if any("batch_delay" in note["text"] for note in notes):
         false.append("gets a note on `batch_delay`")
     return slow, false
 
