@@ -193,6 +193,14 @@ static void print_sources(const struct registry *registry, const struct plugin *
 	}
 }
 
+/* Offers and traits concern the authors of other plugins, so they are left out at a terminal. */
+static void print_properties(const struct registry *registry, const struct plugin *plugin)
+{
+	if (!isatty(STDOUT_FILENO)) {
+		list_facts_of(registry, plugin, FACT_LINES_PROPERTIES);
+	}
+}
+
 static void print_plugin(
 	const struct registry *registry, const struct plugin *plugin, enum keys which, const struct param *known)
 {
@@ -207,22 +215,23 @@ static void print_plugin(
 	if (plugin->when != NULL) {
 		printf("    only where %s\n", plugin->when);
 	}
-	print_sources(registry, plugin);
 	struct arena arena = {0};
 	char why[PLUGIN_WHY];
 	bool is_shipped = plugin->from_file != NULL && param_find(plugin->params, "file") == NULL;
 	const struct plugin *whole = is_shipped ? plugin->from_file(&arena, plugin, NULL, why) : plugin;
 	if (whole == NULL) { /* a build without Lua */
 		printf("    %s\n", why);
+		print_sources(registry, plugin);
 		arena_finish(&arena);
 		return;
 	}
-	list_facts_of(registry, whole, FACT_LINES_CONDITIONS);
 	print_params(whole->params, which, known, "    ");
-	list_facts_of(registry, whole, FACT_LINES_PROPERTIES);
+	list_facts_of(registry, whole, FACT_LINES_CONDITIONS);
+	print_sources(registry, plugin);
 	if (registry == &protocol_registry && (plugin->from_file == NULL || is_shipped)) {
 		print_messages((const struct protocol *)whole);
 	}
+	print_properties(registry, whole);
 	arena_finish(&arena);
 }
 
@@ -396,12 +405,12 @@ bool list_script(const struct registry *const *registries, size_t n, const char 
 		}
 		if (made != NULL) {
 			printf("%s\n\n  %s: %s\n", registries[r]->plural, excerpt(path).text, made->summary);
-			list_facts_of(registries[r], made, FACT_LINES_CONDITIONS);
 			print_params(made->params, KEYS_ALL, NULL, "    ");
-			list_facts_of(registries[r], made, FACT_LINES_PROPERTIES);
-		}
-		if (made != NULL && is_protocol) {
-			print_messages((const struct protocol *)made);
+			list_facts_of(registries[r], made, FACT_LINES_CONDITIONS);
+			if (is_protocol) {
+				print_messages((const struct protocol *)made);
+			}
+			print_properties(registries[r], made);
 		}
 	}
 	arena_finish(&arena);

@@ -103,5 +103,9 @@ TEST(retraining_against_a_drifting_formula_gets_a_warning)
 TEST(offers_and_traits_follow_the_parameters)
 {
 	expect("$SYNOD list raft | grep -oE '^    (works with|election_timeout|offers|traits)' | tr -s ' \\n' ' '", 0,
-		"works with election_timeout offers traits");
+		"election_timeout works with offers traits");
+	expect("$SYNOD list raft | tail -n 1", 0, "traits: ");
+	expect(
+		"script -qec '$SYNOD list raft' /dev/null </dev/null | grep -oE '^ +(election_timeout|offers:|traits:)' | xargs",
+		0, "election_timeout\n");
 }
