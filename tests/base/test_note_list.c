@@ -9,8 +9,9 @@ static char texts[NOTE_LIST_BYTES], records[NOTE_LIST_BYTES / 2];
 TEST(only_a_placeholder_with_meaning_makes_a_variant)
 {
 	const struct note_record note = NOTE_ON("gas", "one-replica", "they differ", "3", "`gas`");
-	assert_string_equal(
-		note.text, "they differ at the end, and the KPIs of one replica describe only validator 3 (`gas`)");
+	assert_string_equal(note.text,
+		"they differ at the end, and the KPIs that are read from a single replica describe only validator 3 (`gas`). "
+		"Other validators may have other values, so do not treat these KPIs as results of the whole system");
 	assert_true(note_concerns(&note, "gas"));
 	assert_string_equal(note.words, NOTE_ON("gas", "one-replica", "they differ", "4", "`gas`").words);
 	assert_string_not_equal(note.words, NOTE_ON("gas", "one-replica", "all are down", "3", "`gas`").words);

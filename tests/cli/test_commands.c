@@ -437,7 +437,7 @@ TEST(says_what_came_too_late)
 	expect("$SYNOD run small.yaml -q --set 'faults=[{kind: crash, nodes: [1], from: 900 s}]'", 0,
 		"faults.0 (from 900 s) never took effect");
 	expect("$SYNOD run small.yaml -q --set 'faults=[{kind: crash, nodes: [1], from: 900 s}]'", 0,
-		"it makes nodes repeat messages from the start");
+		"nevertheless makes nodes retransmit messages from the start");
 	expect("$SYNOD run small.yaml -q --set 'attacks=[{kind: equivocate, nodes: [1], from: 900 s}]'", 0,
 		"invariants do not cover them");
 	/* What ends the run has taken effect. */
@@ -462,19 +462,19 @@ TEST(says_what_does_nothing)
 {
 	expect("$SYNOD run small.yaml -q --set sweep=none --set validators=10 --set "
 		   "'attacks=[{kind: silent, fraction: 0.04}]'",
-		0, "note: attacks.0: no validator attacks: 0.04 of 10 rounds to 0\n");
+		0, "note: attacks.0: no validator attacks: 0.04 of 10 rounds to 0. Raise");
 	expect("$SYNOD run small.yaml -q --set 'attacks=[{kind: silent, fraction: 0.1}]'", 0,
-		"0.1 of 4 rounds to 0 (point 0, protocol none)\n");
+		"0.1 of 4 rounds to 0. Raise the fraction, or use `count` (point 0, protocol none)\n");
 	expect("$SYNOD run small.yaml -q --set 'attacks=[{kind: silent, fraction: 0}]' | grep -c note:", 1, "0");
 	expect("$SYNOD run small.yaml -q --set sweep=none --set "
 		   "'faults=[{kind: rule, message: view-change, action: drop}]'",
-		0, "note: faults.0 (rule) had no effect: it matched no message\n");
+		0, "note: faults.0 (rule) had no effect: it matched no message.");
 	expect("$SYNOD run small.yaml -q --set sweep=none --set "
 		   "'faults=[{kind: rule, message: commit, nth: 100000, action: drop}]'",
-		0, "note: faults.0 (rule) had no effect: it matched fewer than 100000 messages\n");
+		0, "note: faults.0 (rule) had no effect: it matched fewer than 100000 messages.");
 	expect("$SYNOD run small.yaml -q --set 'faults=[{kind: rule, message: commit, nth: 1, action: drop}]' "
 		   "--set 'sweep={faults.0.view: [0, 7]}'",
-		0, "note: faults.0.view 7: faults.0 (rule) had no effect in 4 of 8 runs: it matched no message\n");
+		0, "note: faults.0.view 7: faults.0 (rule) had no effect in 4 of 8 runs: it matched no message.");
 	expect("$SYNOD run small.yaml -q --set sweep=none --set protocol=raft --set "
 		   "'faults=[{kind: step, at: 10 ms, node: [1], action: transfer, to: 2}]'",
 		0, "note: faults.0 (step) had no effect: validator 1 could not transfer at 0.01 s: it was down");
@@ -647,7 +647,7 @@ TEST(lists_what_there_is)
 	expect("$SYNOD list linear | grep -c '^  linear:'", 0, "4");
 	expect("$SYNOD list", 0, "\nparcels      model, uniform, exponential, normal\n");
 	expect("$SYNOD list parcels", 0, "  exponential: ");
-	expect("$SYNOD list topologies", 0, "topologies other than full need network.gossip");
+	expect("$SYNOD list topologies", 0, "every topology except `full` needs either `network.gossip`");
 	expect("$SYNOD list leese raft", 2, "there is no list or entry");
 	expect("$SYNOD list lease", 0, "protocols: raft\n\n  lease ");
 	expect("$SYNOD list protocol.batch", 0, "protocols: pbft, ");

@@ -25,15 +25,17 @@ TEST(a_run_accounts_for_its_timers)
 	write_file("s.yaml", waiting);
 	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD show s.h5 --csv | tail -1", 0,
 		"workload.deadline:waited=98 ");
-	expect("cat said", 0, "note: up to 100 % of the latency waited for the default `workload.deadline` (2 s)\n");
+	expect(
+		"cat said", 0, "note: up to 100 % of the latency was spent waiting for the default `workload.deadline` (2 s).");
 	expect("grep 'effect SCENARIO --defaults' said", 1, NULL);
 	expect("$SYNOD show s.h5 --summary", 0, "the default `workload.deadline` (2 s)");
 	expect("$SYNOD show s.h5 --summary --kpi latency_p99_s", 0, "the default `workload.deadline` (2 s)");
 	expect("$SYNOD show s.h5 --summary --kpi messages_per_item | grep -c '^note.*default'", 1, "0");
-	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0, "note: 98 % of the latency waited"); /* 2 s of 2.04 s */
+	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0,
+		"note: 98 % of the latency was spent waiting"); /* 2 s of 2.04 s */
 	expect(
 		"$SYNOD run s.yaml -q --set 'sweep={faults.0.from: [0 s, 100 s]}' --set protocol=pbft --set 'claims=[]' --kpi latency_mean_s",
-		0, "note: faults.0.from 0 s: 98 % of the latency waited");
+		0, "note: faults.0.from 0 s: 98 % of the latency was spent waiting");
 }
 
 TEST(only_defaults_that_decide_a_shown_kpi_are_named)
@@ -47,7 +49,7 @@ TEST(only_defaults_that_decide_a_shown_kpi_are_named)
 	expect_named(
 		"--kpi mae --set protocol=none --set 'claims=[]' --set 'faults=[{kind: slow-link, from_nodes: [6], delay: 3 s}]'",
 		"workload.deadline");
-	expect("cat said", 0, "% of the items were closed without a late report at the default");
+	expect("cat said", 0, "% of the items were closed before all reports had arrived, because of the default");
 	expect_named("--set 'faults=[]'", "");
 }
 
@@ -57,8 +59,9 @@ TEST(more_replications_remove_no_note)
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 4, compute: 1 s, staleness: 2}\n"
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}}\n");
-	expect("for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | "
-		   "grep -c '29 % of the honest work was left out under the default `workload.quorum` (5)'",
+	expect(
+		"for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | "
+		"grep -c '29 % of the honest contributions (such as reports) were discarded because of the default `workload.quorum` (5)'",
 		0, "4");
 	expect_named("--kpi accuracy --set 'faults=[{kind: crash, nodes: [5, 6]}]'", ""); /* all of the others count */
 }
@@ -148,7 +151,7 @@ TEST(a_timeout_of_clients_is_named_only_if_the_proposer_lacked_the_request)
 		"validators: 5\nworkload: {kind: requests, arrivals: 10 /s}\nstop: {time: 8 s}\n"
 		"faults: [{kind: crash, nodes: [0], from: 2 s}]\n");
 	expect("$SYNOD run s.yaml -q --set protocol=qbft >said 2>&1 && grep -c 'note: .*client_timeout' said", 1, "0\n");
-	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0, "waited for the default `workload.client_timeout`");
+	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0, "waiting for the default `workload.client_timeout`");
 }
 
 TEST(the_computing_of_a_training_is_blamed_on_no_timer)
@@ -231,7 +234,7 @@ TEST(the_election_of_raft_is_not_blamed_on_the_timeout_of_clients)
 		"validators: 5\nprotocol: raft\nnetwork: {latency: 10 ms}\nworkload: {kind: requests, arrivals: 20 /s}\n"
 		"stop: {time: 8 s}\nfaults: [{kind: crash, nodes: [0], from: 4 s}]\n");
 	only_first_says("--set 'faults=[{kind: loss, probability: 0.2, among: all}]'", "",
-		"waited for the default `workload.client_timeout`");
+		"waiting for the default `workload.client_timeout`");
 }
 
 /* The items of the minority wait for the end of the cut, while election timers and deadlines expire in vain. */
@@ -259,9 +262,9 @@ TEST(waits_of_the_warm_up_are_not_blamed)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: pbft\nworkload: {kind: requests, arrivals: 20 /s}\nstop: {time: 12 s}\n"
 		"faults: [{kind: crash, nodes: [0], from: 1 s}]\n");
-	only_first_says("", "--set warmup=5s", "of the latency waited");
+	only_first_says("", "--set warmup=5s", "of the latency was spent waiting");
 	/* The automatic warm-up ends before the crash, so its waits count. */
-	only_first_says("--set warmup=auto", "--set warmup=5s", "of the latency waited");
+	only_first_says("--set warmup=auto", "--set warmup=5s", "of the latency was spent waiting");
 }
 
 /* The timer for a block's missing parent also expires if this parent has arrived in the meantime. */
@@ -279,9 +282,9 @@ TEST(lost_predictions_wait_for_the_timeout_of_clients)
 {
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: {kind: vector, quorum: n, arrivals: 20 /s}\nstop: {items: 100}\n");
-	only_first_says("--set network.loss=0.05", "", "waited for the default `workload.client_timeout`");
+	only_first_says("--set network.loss=0.05", "", "waiting for the default `workload.client_timeout`");
 	only_first_says("--set 'faults=[{kind: loss, probability: 0.05, among: all}]'",
-		"--set 'faults=[{kind: loss, probability: 0.05}]'", "waited for the default `workload.client_timeout`");
+		"--set 'faults=[{kind: loss, probability: 0.05}]'", "waiting for the default `workload.client_timeout`");
 }
 
 /* Five of seven sensors agree in each row, and the two others differ from them by 1. */
@@ -292,9 +295,9 @@ TEST(equal_reports_are_named_instead_of_the_threshold)
 	expect(
 		"(echo truth,a,b,c,d,e,f,g; for i in 1 2 3 4 5 6; do echo 9,8,10,9,9,9,9,9; echo 9,9,9,10,8,9,9,9; done) >d.csv",
 		0, NULL);
-	only_first_says("--set scorer=classifier", "--set scorer=z-score", "often equal");
-	only_first_says("", "--set workload=dimweight --set stop.items=50", "often equal");
-	only_first_says("--set 'membership={kind: suspend, every: 4}'", "--set scorer=none", "often equal");
+	only_first_says("--set scorer=classifier", "--set scorer=z-score", "most reports were equal");
+	only_first_says("", "--set workload=dimweight --set stop.items=50", "most reports were equal");
+	only_first_says("--set 'membership={kind: suspend, every: 4}'", "--set scorer=none", "most reports were equal");
 	expect_named("--kpi mae", "");
 }
 
@@ -308,7 +311,7 @@ TEST(equal_attackers_are_not_blamed_for_a_scorer_without_a_spread)
 		"function score(reports)\n  local scores = {}\n"
 		"  for i, report in ipairs(reports) do scores[i] = report == 10 and 0 or 1 end\n  return scores\nend\n");
 	expect("(echo truth,a,b,c,d,e,f,g; yes 9,8,9,10,9,9,9,7 | head -12) >d.csv", 0, NULL);
-	only_first_says("", "--set scorer=ten.lua", "often equal");
+	only_first_says("", "--set scorer=ten.lua", "most reports were equal");
 }
 
 TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
@@ -337,7 +340,7 @@ TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 	only_first_says("", "--set workload.rate_others=on", "the default `workload.rate_others`");
 	only_first_says("--set 'sweep={attacks.0.kind: [self-rate, re-rate]}'",
 		"--set attacks.0.kind=re-rate --set attacks.0.count=0", "`workload.rate_once`");
-	only_first_says("--set attacks.0.kind=whitewash", "--set attacks.0.kind=lazy", "defends itself");
+	only_first_says("--set attacks.0.kind=whitewash", "--set attacks.0.kind=lazy", "is protected against it");
 	write_file("s.yaml",
 		"validators: 10\nprotocol: raft\nworkload: {kind: readings, data: {kind: walk, noise: 0.5}}\naggregator: mean\n"
 		"attacks: [{kind: targeted, count: 3, offset: 2}]\nstop: {items: 40}\nscorer: reputation\n");
@@ -429,7 +432,7 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 TEST(the_legend_has_the_unstated_quorum_and_strengths)
 {
 	static const char line[] =
-		"\nby default: `aggregator` median; `workload.quorum` 9 of 13; alie `z` 0.253; `workload.tolerance` 0.1; `workload.volumetric` on (a formula replaces the model for light parcels); `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load); pgd `epsilon` 0.1; targeted `factor` 1.5; targeted `threshold` 1\n";
+		"\ndefaults that may affect the results: `aggregator` median; `workload.quorum` 9 of 13; alie `z` 0.253; `workload.tolerance` 0.1; `workload.volumetric` on (a formula replaces the model for light parcels); `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load); pgd `epsilon` 0.1; targeted `factor` 1.5; targeted `threshold` 1\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
@@ -438,10 +441,10 @@ TEST(the_legend_has_the_unstated_quorum_and_strengths)
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
 		"By default: aggregator median; workload.quorum 9 of 13; alie z 0.253; workload.tolerance 0.1; workload.volumetric on (a formula replaces the model for light parcels); protocol.batch\\_delay 0 s; protocol.window auto (batches grow with the load).");
 	expect("$SYNOD run s.yaml -q --long --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
-		"\nby default: `aggregator` median; `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...; `workload.tolerance` 0.1; `workload.volumetric` on (a formula replaces the model for light parcels); `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load)\n");
+		"\ndefaults that may affect the results: `aggregator` median; `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...; `workload.tolerance` 0.1; `workload.volumetric` on (a formula replaces the model for light parcels); `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load)\n");
 	only_first_says("",
 		"--set aggregator=median --set workload.quorum=9 --set workload.tolerance=0.1 --set workload.volumetric=on --set protocol.batch_delay=0s --set protocol.window=9 --set 'sweep={attacks.0.z: [0, 1]}'",
-		"by default:");
+		"defaults that may affect the results:");
 	only_first_says("", "--set attacks.0.kind=targeted --set attacks.0.offset=1", "`factor`");
 }
 
@@ -495,7 +498,8 @@ TEST(the_legend_has_the_automatic_delay_of_a_slow_leader)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: {kind: pbft, view_timeout: 1 s}\nnetwork: {latency: 10.01 ms}\nworkload: requests\n"
 		"stop: {items: 2}\nattacks: [{kind: slow-primary, nodes: [0]}]\n");
-	only_first_says("", "--set attacks.0.delay=960ms", "by default: slow-primary `delay` 960 ms");
+	only_first_says(
+		"", "--set attacks.0.delay=960ms", "defaults that may affect the results: slow-primary `delay` 960 ms");
 }
 
 TEST(effect_tries_a_quorum_of_all)

@@ -251,7 +251,7 @@ TEST(a_missed_rare_class_is_shown)
 	expect(
 		NEW_TRAINING("y = i % 10 == 3") " && sed -i '/^replications/d' s.yaml", 0, "`0` has 540 rows, and `1` has 60");
 	expect_note("--set workload.rounds=20", " macro-F1 % ", true);
-	expect_note("--set workload.rounds=20", "the largest has 540 of the 600 rows, and the smallest 60", true);
+	expect_note("--set workload.rounds=20", "the largest has 540 of the 600 samples, and the smallest 60", true);
 	expect(NEW_TRAINING("y = x > .9") " && sed -i '/attacks/d; /^replications/d; /^panels/d' s.yaml", 0, "unbalanced");
 	expect_note("", "unbalanced", false);
 }
@@ -328,8 +328,8 @@ TEST(a_generated_regression_learns_from_words_at_any_level)
 		0, "`rare` is no feature");
 	expect("cat s.yaml", 0, "compress: on");
 	expect_mean("loss", "", 0, .01); /* a constant has 1,000 */
-	expect_note("", "than a constant", false);
-	expect_note("--set workload.intercept=zero --set workload.rounds=3", "than a constant", true);
+	expect_note("", "than always predicting", false);
+	expect_note("--set workload.intercept=zero --set workload.rounds=3", "than always predicting", true);
 	write_file("e.csv", "price,kind,x\n7010,old,0.5\n7070,new,-1\n");
 	expect_mean("loss", "--set workload.test_data=e.csv", 0, .01);
 }

@@ -159,7 +159,7 @@ TEST(a_fraction_of_validators_is_no_fraction_of_the_stake)
 {
 	check(
 		"stop: {items: 9}\nworkload: readings\naggregator: weighted-median\nstakes: [1, 6, 2, 1]\nattacks: [{kind: random, fraction: 0.5}]",
-		0, "so that they hold 20 % to 80 % of the stake");
+		0, "so they hold 20 % to 80 % of the stake");
 	expect("$SYNOD check s.yaml --set 'stakes=[3, 3, 3, 3]' 2>&1 | grep note:", 1, NULL);
 	expect("$SYNOD check s.yaml --set attacks.0.stake=0.3", 1, "name the attackers with `nodes`");
 }

@@ -66,10 +66,11 @@ TEST(headings_say_that_views_and_blocks_are_counted)
 TEST(a_column_of_availability_has_the_note_on_its_windows)
 {
 	write_file("t.yaml", CRASH "sweep: {protocol: [raft, pbft]}\n");
-	expect("$SYNOD run t.yaml --kpi availability -o chosen.h5", 0, "counts windows of 1 s");
-	expect("$SYNOD show chosen.h5 --summary --kpi availability", 0, "counts windows of 1 s");
-	expect("$SYNOD show chosen.h5 --notes | grep 'counts windows'", 1, NULL);
-	expect("$SYNOD run t.yaml --kpi availability --set 'series.window=100 ms' | grep 'counts windows'", 1, NULL);
+	expect("$SYNOD run t.yaml --kpi availability -o chosen.h5", 0, "is measured in windows of 1 s");
+	expect("$SYNOD show chosen.h5 --summary --kpi availability", 0, "is measured in windows of 1 s");
+	expect("$SYNOD show chosen.h5 --notes | grep 'is measured in windows'", 1, NULL);
+	expect(
+		"$SYNOD run t.yaml --kpi availability --set 'series.window=100 ms' | grep 'is measured in windows'", 1, NULL);
 }
 
 TEST(a_note_about_a_mean_reaches_the_related_kpis)
@@ -104,7 +105,7 @@ TEST(offers_and_traits_follow_the_parameters)
 {
 	expect("$SYNOD list raft | grep -oE '^    (works with|election_timeout|offers|traits)' | tr -s ' \\n' ' '", 0,
 		"election_timeout works with offers traits");
-	expect("$SYNOD list raft | tail -n 1", 0, "traits: ");
+	expect("$SYNOD list raft | grep . | tail -n 1", 0, "traits: ");
 	expect(
 		"script -qec '$SYNOD list raft' /dev/null </dev/null | grep -oE '^ +(election_timeout|offers:|traits:)' | xargs",
 		0, "election_timeout\n");

@@ -52,7 +52,7 @@ TEST(the_advice_for_sampled_clients_names_their_key)
 		"validators: 4\nprotocol: pbft\naggregator: median\nattacks: [{kind: sign-flip, count: 12, factor: 10}]\n"
 		"workload: {kind: fltrain, data: synthetic, rows: 200, rounds: 30, population: 40, cohort: 8, quorum_share: 0.5}\n");
 	prints("$SYNOD run t.yaml -o t.h5 --force 2>&1 | tr -s ' \\n' ' ' | "
-		   "grep -c 'half of the round.s clients.*raise .workload.quorum_share'",
+		   "grep -c 'half of the round.s clients.*Raise .workload.quorum_share'",
 		"1");
 }
 
@@ -98,21 +98,21 @@ TEST(gaps_and_invented_identities_are_named)
 {
 	write_file("t.csv", "a,b,c,d,e,f,g\n1.5,2,3,4,5,6,7\n1,2,3,4,5,,\n");
 	write_file("t.yaml", SEVEN "workload: {kind: readings, data: t.csv, quorum: n}\n");
-	prints(CAUSES(""), "Gaps are");
-	prints(CAUSES("--set workload.vector=2"), "Gaps are");
+	prints(CAUSES(""), "Gaps in the data are");
+	prints(CAUSES("--set workload.vector=2"), "Gaps in the data are");
 	write_file("t.yaml", SEVEN WALK);
 	prints(CAUSES("--set workload.identities=open --set 'attacks=[{kind: targeted, nodes: [0], offset: 9}, "
 				  "{kind: sybil, nodes: [0], identities: 9}]'"),
-		"Invented identities");
+		"Invented (Sybil) identities");
 }
 
 TEST(values_that_only_liars_report_are_named_but_not_counted)
 {
 	write_file("t.csv", "a,b,c,d,e,f,g\n1.5,2,3,4,5,6,7\n1,,3,,,,\n");
 	write_file("t.yaml", SEVEN "workload: {kind: readings, data: t.csv, quorum: n}\n");
-	prints(CAUSES(""), "Gaps are");
+	prints(CAUSES(""), "Gaps in the data are");
 	prints(KPI_OF("outside_honest", ""), "0");
-	prints(CAUSES("--set workload.vector=2"), "Gaps are");
+	prints(CAUSES("--set workload.vector=2"), "Gaps in the data are");
 }
 
 TEST(crashes_are_not_blamed_on_the_quorum)

@@ -68,7 +68,8 @@ TEST(attacks_on_nodes)
 
 TEST(faults)
 {
-	only_first_is_idle("faults: [{kind: loss, probability: @}]", "1e-9", "0.05", "(loss) had no effect: it drew no");
+	only_first_is_idle("faults: [{kind: loss, probability: @}]", "1e-9", "0.05",
+		"(loss) had no effect: no message was randomly selected");
 	only_first_is_idle("faults: [{kind: corrupt, probability: @}]", "1e-9", "0.05", "(corrupt) had no effect");
 	only_first_is_idle("faults: [{kind: duplicate, probability: @}]", "1e-9", "0.5", "(duplicate) had no effect");
 	only_first_is_idle("faults: [{kind: partition, groups: [@]}]", "[0, 1, 2, 3]", "[3]", "from one group to another");
@@ -78,7 +79,7 @@ TEST(faults)
 	only_first_is_idle("protocol: raft\nfaults: [{kind: disk, nodes: [1], wipe: on}@]", "",
 		", {kind: crash, nodes: [1], from: 200 ms, lasts: 10 ms}", "none of them crashed");
 	only_first_is_idle("protocol: raft\nfaults: [{kind: slow-disk, nodes: [1], @}]", "factor: 2", "delay: 1 ms",
-		"no write of its validators (`protocol.write_delay`, by default 0, times `factor`) took longer");
+		"it slowed down no disk write (`factor` multiplies `protocol.write_delay`, which is 0 by default)");
 }
 
 TEST(rules)
@@ -96,7 +97,7 @@ TEST(rules)
 TEST(attackers_that_are_down)
 {
 	only_first_is_idle("attacks: [{kind: alie, nodes: [2]}]\nfaults: [{kind: crash, nodes: [@]}]", "2", "1",
-		"attacks.0 (alie) had no effect: its attackers were down all the time\n");
+		"attacks.0 (alie) had no effect: its attackers were down all the time.");
 	notes("protocol: raft\nattacks: [{kind: silent, nodes: [2], from: 1 s, until: 2 s}]\n"
 		  "workload: {kind: requests, arrivals: 3 /s}\nfaults: [{kind: crash, nodes: [2], from: 0.5 s, until: 2.5 s}]",
 		"its attackers were down all the time between 1 s and 2 s");
@@ -108,7 +109,7 @@ TEST(lies_that_a_later_attack_overwrites)
 {
 	const char *format = "attacks: [{kind: sign-flip, nodes: [1]}, {kind: @}]";
 	only_first_is_idle(format, "alie, nodes: [1, 2]", "alie, nodes: [2]",
-		"attacks.0 (sign-flip) had no effect: attacks.1 overwrites all its false values");
+		"attacks.0 (sign-flip) had no effect: attacks.1 overwrites all its falsified values");
 	expect(COLUMN("idle_causes") " | grep -x ''", 0, NULL);
 	only_first_is_idle(format, "random, nodes: [1]", "random, nodes: [1], from: 50 ms", "attacks.1 overwrites");
 	only_first_is_idle(format, "random, nodes: [1]", "random, nodes: [1], heard_by: half", "attacks.1 overwrites");
@@ -127,7 +128,7 @@ TEST(lies_that_a_later_attack_overwrites)
 
 TEST(lies_that_nobody_hears)
 {
-	const char *wanted = "had no effect: no honest validator hears it";
+	const char *wanted = "had no effect: no honest validator receives its falsified values";
 	only_first_is_idle("attacks: [{kind: random, count: 3, heard_by: @}]", "other-half", "half", wanted);
 	only_first_is_idle("attacks: [{kind: random, count: @, heard_by: half}]", "4", "1", wanted);
 	only_first_is_idle("attacks: [{kind: random, nodes: [1], heard_by: [@]}]", "1", "2", wanted);
@@ -146,9 +147,9 @@ TEST(lies_that_begin_after_the_last_item)
 TEST(lies_that_come_too_late)
 {
 	only_first_is_idle(SLOW "workload: {kind: dimweight, quorum: @}\nattacks: [{kind: random, nodes: [3]}]", "3", "n",
-		"attacks.0 (random) had no effect on the decisions: its attackers' reports always came too late");
+		"attacks.0 (random) had no effect on the decisions, so the results say nothing about the defence: its attackers' reports always came too late");
 	only_first_is_idle(SLOW TRAINING "attacks: [{kind: label-flip, nodes: [@]}]", "3", "2",
-		"its attackers' gradients always came too late, or not at all. `workload.quorum: n` waits for all");
+		"its attackers' gradients always came too late, or not at all. To wait for all of them, set `workload.quorum: n`");
 	/* A refused report is missing from the quorum, which is an effect. */
 	notes("attacks: [{kind: not-a-number, nodes: [3]}]", NULL);
 	notes(TRAINING "attacks: [{kind: not-a-number, nodes: [3]}]", NULL);
@@ -163,7 +164,7 @@ TEST(an_attack_after_the_last_round)
 TEST(scorers_with_too_few_reports)
 {
 	only_first_is_idle("workload: {kind: dimweight, quorum: @}\nscorer: iqr", "3", "4",
-		"scorer (iqr) could not reject any false value: among 3 or fewer reports");
+		"scorer (iqr) could not reject any falsified value, however extreme: among 3 or fewer reports");
 	/* Among three gradients, z is at most 1.155, and the score at least 0.75. */
 	only_first_is_idle(TRAINING "scorer: {kind: z-score, threshold: @}", "0.74", "0.76", "among 3 or fewer gradients");
 	only_first_is_idle("scorer: {kind: reputation, of: @}", "z-score", "mad", "scorer (reputation) could not reject");
@@ -219,7 +220,7 @@ TEST(parts_that_mislead_in_training)
 	only_first_is_noted("validators: 4\nworkload: fltrain\nattacks: [{kind: inflation, count: 1, share: @}]", "0.2",
 		"-2", "multiplying gradients by 1.2 ");
 	only_first_is_noted("validators: 4\nworkload: @\nattacks: [{kind: gradient, count: 1, norm: l2}]", "fltrain",
-		"dimweight", "`epsilon: 1` does harm");
+		"dimweight", "for a harmful attack, set `epsilon: 1`");
 	only_first_is_noted("validators: 4\nworkload: fltrain\nattacks: [{kind: sign-flip, @}]", "count: 1",
 		"count: 1, factor: 1", "with its default `factor: 1`");
 	only_first_is_noted("validators: 4\nworkload: fltrain\nmonitor: @", "page-hinkley", "adwin",
@@ -294,7 +295,7 @@ TEST(errors_that_cancel_within_a_vector)
 {
 	write_file("v.csv", "truth,a,b,c,d\n5,5,5,5,21\n5,5,5,5,-3\n5,5,5,5,-3\n");
 	only_first_is_idle("workload: {kind: readings, data: v.csv, quorum: n, vector: 3, max_error: @}\naggregator: mean",
-		"3", "5", "`row_mae` judges each row");
+		"3", "5", "`row_mae`, which judges each row");
 	expect("grep row_mae out | grep note", 1, NULL);
 }
 
@@ -331,5 +332,5 @@ TEST(a_chosen_kpi_without_values_is_explained)
 {
 	notes("", NULL);
 	expect(RUN "--kpi gas", 0,
-		"no run has a value of `gas`, which means: total gas used by the ordered transactions, if `costs.block_gas`");
+		"no run has a value of `gas`, so check whether this KPI applies to your scenario. Its definition is: total gas used by the ordered transactions, if `costs.block_gas`");
 }

@@ -83,8 +83,8 @@ TEST(large_signatures_get_a_caution_if_they_are_aggregated)
 TEST(notes_and_why_name_the_machine_that_limits)
 {
 	expect(RUN SLOW_SOURCES ONE_LINE, 0,
-		"the CPUs limit the throughput: that of validator 4, a board that does not vote,");
-	expect(RUN SLOW_LINK ONE_LINE, 0, "interfaces limit the throughput: that of validator 0, a laptop that votes,");
+		"the CPUs limit the throughput: the one at validator 4, a board that does not vote,");
+	expect(RUN SLOW_LINK ONE_LINE, 0, "interfaces limit the throughput: the one at validator 0, a laptop that votes,");
 	expect("$SYNOD why s.yaml " SLOW_SOURCES, 0, "the CPU of validator 4, a board that does not vote, limits the");
 	expect("$SYNOD why s.yaml " SLOW_LINK, 0, "the network interface of validator 0, a laptop that votes, limits");
 	expect("$SYNOD why s.yaml", 0, "  v0 is a server that votes\n");

@@ -425,7 +425,7 @@ TEST(a_copy_is_told_of_older_defaults_and_cites_its_original)
 		"$INSTALLED run twin -q --module twin.so --set replications=1 >said 2>&1 && ! grep 'warning\\|`defaults`' said",
 		0, NULL);
 	expect("$INSTALLED run twin.yaml -q --module twin.so --set replications=1 --set defaults=0.8 -o twin.h5", 0,
-		"`defaults` selects an earlier release for the built-in protocol raft");
+		"`defaults` makes the built-in protocol raft behave as in an earlier release");
 	expect("$INSTALLED cite twin.h5 --module twin.so | grep -c '{ongaro2014,'", 0, "1\n");
 	expect("$INSTALLED run textbook-pbft -q --module twin.so --set protocol=twin --set sweep=none -o alone.h5 && "
 		   "$INSTALLED cite alone.h5 --module twin.so",

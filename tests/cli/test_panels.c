@@ -353,7 +353,7 @@ TEST(slips_in_a_panel_are_named_before_the_runs)
 	expect_of(STUDY "panels: [{kpi: mea, x: items}]\n", "$SYNOD check s.yaml", 0, "`mea` is no KPI");
 	expect_of(STUDY "panels: [{kpi: mae, x: items, where: [case=small, aggregator=krum]}]\n",
 		"$SYNOD check s.yaml 2>&1 | grep 'selects no run' | sed 's/.*since//' | paste -s", 0,
-		" `krum` is no swept value of `aggregator`\n");
+		" `krum` is not a swept value of `aggregator`\n");
 	expect_of("validators: 4\nworkload: requests\nzip: {case: [a, b, a], protocol: [pbft, raft, none]}\n",
 		"$SYNOD check s.yaml", 1, "two cases have the name `a`");
 	expect_of(STUDY, "$SYNOD check s.yaml --set case=small", 1, "--where case=NAME");

@@ -163,8 +163,8 @@ TEST(rules_use_the_numbers_that_exist)
 	expect(VECTORS "--set aggregator=mean", 0, " 1.6146");
 	expect("! " VECTORS "--set 'sweep.aggregator=[crh, mean, weighted-median]' 2>&1 | grep gaps", 0, NULL);
 	expect(VECTORS "--set aggregator=geometric-median", 0,
-		"`geometric-median` cannot take gaps, which 3 of the vectors have");
-	expect(VECTORS "--set 'aggregator={kind: mean, before: nnm}'", 0, "`before` cannot take gaps");
+		"`geometric-median` cannot handle missing values, which 3 of the vectors have");
+	expect(VECTORS "--set 'aggregator={kind: mean, before: nnm}'", 0, "`before` cannot handle missing values");
 	/* Source a lies about its three numbers, which moves their means by 4 / 3, 4 / 3 and 1. */
 	expect(VECTORS "--set aggregator=mean --set 'attacks=[{kind: targeted, nodes: [a], offset: 4}]'", 0, " 2.531");
 	expect(VECTORS "--set aggregator=mean --set 'record=[readings]' -o v.h5 && $SYNOD show v.h5 --table sources --csv",

@@ -251,7 +251,7 @@ TEST(a_search_names_the_empty_items_that_fail_its_lowest_load)
 	expect_of(
 		"validators: 4\nprotocol: raft\nworkload: {kind: readings, data: gaps.csv, min_reports: 3, arrivals: poisson}\n"
 		"sweep: {workload.arrivals.rate: {from: 1 /s, to: 2 /s}}\nsearch: {largest: workload.arrivals.rate}\n",
-		RUN "2>&1 | tr '\\n' ' '", 0, "over a tenth of its items were closed without a value");
+		RUN "2>&1 | tr '\\n' ' '", 0, "over 10 % of the items were closed without a value");
 }
 
 /* PBFT needs five delays, and Raft four. */

@@ -101,13 +101,13 @@ TEST(the_summary_has_only_the_notes_and_violations_of_the_chosen_points)
 	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, NULL);
 	expect(
 		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=pbft -w aggregator=median >said && ! grep 'is unsafe' said && cat said",
-		0, "waited for the default");
+		0, "waiting for the default");
 	expect(
 		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=raft >said && ! grep -e view_timeout -e Safe said && cat said",
 		0, "is unsafe");
 	expect(
 		"$SYNOD show s.h5 --summary --long --kpi mae,latency_mean_s -w 'attacks.0.nodes=[]' >said && ! grep -e 'is unsafe' -e 'the default' said && cat said",
-		0, "note: only some points repeat");
+		0, "note: only some points retransmit");
 	expect("cat said", 0, "unsafe or unfinished runs occur at 2 of the others");
 	expect("cat said", 0, "0 supported, 0 undecided, 1 contradicted");
 	expect("! $SYNOD show s.h5 --notes --json | grep points=", 0, NULL);

@@ -89,7 +89,7 @@ TEST(no_liar_answers_while_all_honest_validators_are_down)
 
 TEST(a_note_says_if_a_crash_makes_the_turns_unequal)
 {
-	outcome_close(noting("a crash costs a validator its turns",
+	outcome_close(noting("a validator answers nothing while it is down",
 		run_text("validators: 3\nprotocol: none\nstop: {items: 30}\naggregator: mean\n"
 				 "workload: {kind: readings, data: walk, quorum: n, deadline: 50 ms}\n"
 				 "attacks: [{kind: targeted, nodes: [0], offset: 30, heard_by: [2]}]\n"

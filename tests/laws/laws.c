@@ -328,7 +328,7 @@ static enum ruling honest_range(struct attempt *attempt)
 		has_several_logs(attempt)) {
 		return LAW_IRRELEVANT;
 	}
-	if (graph_lets_liars_in(attempt) || (has_graph && notes_say(&attempt->before, "mixed more false values"))) {
+	if (graph_lets_liars_in(attempt) || (has_graph && notes_say(&attempt->before, "received too few honest values"))) {
 		return discard(attempt, "a note names a neighbourhood beyond the bound");
 	}
 	return stays_in_range(attempt, true);

@@ -138,7 +138,7 @@ class Times(unittest.TestCase):
                     faults=[{"kind": "loss", "probability": .5, "from": "2 s"}])
         n = sum(row["simulated_s"] <= 2 for row in study.table())
         self.assertTrue(0 < n < 10)
-        self.assertIn(f"faults.0 (from 2 s) took no effect in {n} of 10 runs", notes(study, "late-part"))
+        self.assertIn(f"faults.0 (from 2 s) had no effect in {n} of 10 runs", notes(study, "late-part"))
 
 
 class Lengths(unittest.TestCase):

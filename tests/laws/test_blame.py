@@ -32,9 +32,9 @@ from studies import draw_between
 
 PROTOCOLS = ["raft", "pbft", "raft", "pbft", "hotstuff", "tendermint"]
 LOSS_ROSE = "above that of the untrained model"
-KPIS_BY_WORDS = {"of the latency waited": ["latency_mean_s"], "about as long as": ["latency_mean_s", "outage_max_s"],
-                 "of the messages": ["messages_per_item"], "of the items were closed": ["mae"], "honest work": ["mae"],
-                 "room in the batches": ["latency_mean_s"], "of the windows": ["availability"]}
+KPIS_BY_WORDS = {"of the latency was spent waiting": ["latency_mean_s"], "about as long as": ["latency_mean_s", "outage_max_s"],
+                 "of the messages": ["messages_per_item"], "of the items were closed": ["mae"], "honest contributions": ["mae"],
+                 "room in the batches": ["latency_mean_s"], "of the time windows": ["availability"]}
 
 
 def draw(case):
@@ -196,7 +196,7 @@ def main(n="200", first="0"):
     for case in range(int(first), int(first) + int(n)):
         scenario = draw(case)
         usual, notes = run(scenario)
-        for words, key, value in re.findall(r"^note: (\d+ % .*) the default `(\S+)` \((.*)\)$", notes, re.M):
+        for words, key, value in re.findall(r"^note: (\d+ % .*) the default `(\S+)` \((.*?)\)\. ", notes, re.M):
             kpis, = [kpis for part, kpis in KPIS_BY_WORDS.items() if part in words]
             moved = largest_move(scenario, usual, kpis, key, value)
             n_notes += 1

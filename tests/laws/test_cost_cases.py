@@ -209,7 +209,7 @@ class Outputs(unittest.TestCase):
     def test_a_training_says_what_its_cpu_time_omits(self):
         text = said(TRAINING | {"aggregator": {"kind": "mean", "cost": "1 ms"},
                                 "claims": [{"says": "It is cheap.", "that": "cpu_per_item_s < 0.1"}]})
-        self.assertIn("omits the time of the gradients", text)
+        self.assertIn("omits the time for computing gradients", text)
         self.assertIn("The CPU time omits the gradients", text)
         slow = TRAINING | {"aggregator": {"kind": "mean", "cost": "40 s"}}
         self.assertIn("take 40 s of `workload.patience`", said(slow))

@@ -187,7 +187,7 @@ class Limits(unittest.TestCase):
             self.assertNotIn("bottleneck", notes)
 
     def test_the_needed_validators_are_the_limit(self):
-        self.assertRegex(self.notes(150)["bottleneck"], "that of validator [012] is (99|100) % busy")
+        self.assertRegex(self.notes(150)["bottleneck"], "the one at validator [012] is (99|100) % busy")
 
     def test_why_names_only_a_needed_machine(self):
         like = 3 * ["server"] + [{"kind": "board", "slowdown": 4}]
@@ -208,7 +208,7 @@ class Limits(unittest.TestCase):
 
     def test_a_quorum_of_all_needs_the_slowest(self):
         notes = self.notes(50, quorum="n", deadline="100 s")
-        self.assertIn("that of validator 3", notes["bottleneck"])
+        self.assertIn("the one at validator 3", notes["bottleneck"])
         self.assertNotIn("spare-validator", notes)
 
 

@@ -99,7 +99,7 @@ def main():
         if any("lagging-validator" in str(other["note_records"]) for other in others):
             wrong = "a client leaves a validator that is not slow"
         if scenario["protocol"]["kind"] in FIXED_LEADER and \
-                re.search(rf"that of validator {straggler}\b", study.call("show", "s.h5", "--notes", "--json")):
+                re.search(rf"the one at validator {straggler}\b", study.call("show", "s.h5", "--notes", "--json")):
             wrong = "a note calls the straggler the limit"
         n_missed += bool(harm)
         n_wrong += bool(wrong)

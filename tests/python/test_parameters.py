@@ -450,7 +450,7 @@ class Gaps(Case):
                 (synod.rule(scaled, synod_gaps=True), means, None)]:
             result, notes = notes_of(self.SCENARIO, aggregator=rule)
             numpy.testing.assert_allclose(result["readings"].decision, expected, 1e-6)
-            self.assertIn(advice, notes) if advice else self.assertNotIn("cannot take gaps", notes)
+            self.assertIn(advice, notes) if advice else self.assertNotIn("cannot handle missing values", notes)
 
 
 TABLE = pandas.DataFrame({"x": numpy.arange(12.), "group": [*"abc"] * 4, "y": numpy.arange(12.) ** 2})

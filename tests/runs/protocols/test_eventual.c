@@ -24,7 +24,8 @@ TEST(without_faults_no_answer_changes)
 TEST(a_partition_weakens_the_guarantee)
 {
 	struct outcome *outcome = run_text(FOUR SHARED_KEY SPLIT "stop: {arrivals: 5 s}\n");
-	assert_non_null(strstr(outcome->summary.notes, "break `linearizability`. This is the weaker guarantee"));
+	assert_non_null(
+		strstr(outcome->summary.notes, "violate `linearizability`. This is not reported as a safety violation"));
 	assert_run(outcome, "completed",
 		"latency_max_s = .02, safety_violations = 0, weaker_guarantee = 1, reorganisations = 4, changed_rate > .5, "
 		"convergence_s > .02, divergence = 0");

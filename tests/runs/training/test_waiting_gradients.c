@@ -35,7 +35,8 @@ TEST(late_gradients_fill_a_round_only_with_a_stated_staleness)
 	assert_false(has_note(outcome, "above that of the untrained model"));
 	assert_run(outcome, "completed", "loss < .05, gradient_age_mean < .3");
 	outcome = run_text(text, ", staleness: 2");
-	assert_true(has_note(outcome, "above that of the untrained model: its gradients were old"));
+	assert_true(has_note(outcome,
+		"To improve it, set `workload.optimiser: sgd`, or a much lower `workload.rate`, since its gradients were stale"));
 	assert_run(outcome, "completed", "loss > 100, gradient_age_mean > 1");
 }
 
@@ -45,8 +46,8 @@ TEST(a_network_that_old_gradients_have_ruined_gets_a_note)
 	struct outcome *outcome = run_text(
 		"validators: 10\nprotocol: central\naggregator: mean\nseed: 2\n"
 		"workload: {kind: fltrain, model: mlp, quorum: 2, staleness: 100, rounds: 100}\n");
-	assert_true(
-		has_note(outcome, "is hardly more accurate than a constant, the commonest class: its gradients were old"));
+	assert_true(has_note(outcome, "is hardly more accurate than always predicting the commonest class"));
+	assert_true(has_note(outcome, "its gradients were stale"));
 	assert_run(outcome, "completed", "accuracy < .2");
 }
 
@@ -69,7 +70,7 @@ TEST(krum_on_sorted_labels_is_told_to_try_the_mean)
 	static const char text[] = "validators: 7\nprotocol: raft\naggregator: %s\n"
 							   "workload: {kind: fltrain, shards: sorted, rounds: 30, quorum: n}\n";
 	struct outcome *outcome = run_text(text, "krum");
-	assert_true(has_note(outcome, "compare with `aggregator: mean`"));
+	assert_true(has_note(outcome, "try `aggregator: mean`"));
 	assert_run(outcome, "completed", "rounds = 30");
 	outcome = run_text(text, "mean");
 	assert_false(has_note(outcome, "without any attacker"));
@@ -82,7 +83,7 @@ TEST(a_collapsed_model_is_told_to_lower_its_rate_first)
 	struct outcome *outcome = run_text(
 		"validators: 7\nprotocol: raft\naggregator: median\nworkload: {kind: fltrain, "
 		"quorum: n, rounds: 30, rate: 10, model: mlp, shards: {kind: dirichlet, alpha: 1}}\n");
-	assert_true(has_note(outcome, "untrained model: lower `workload.rate`"));
+	assert_true(has_note(outcome, "To improve it, lower `workload.rate`"));
 	assert_run(outcome, "completed", "rounds = 30");
 }
 
@@ -91,7 +92,7 @@ TEST(the_advice_on_a_rising_loss_follows_its_cause)
 	static const char text[] = "validators: 4\nprotocol: %s\naggregator: %s\nattacks: [%s]\nworkload: {kind: fltrain, "
 							   "model: linear, data: synthetic, rows: 80, rounds: 10, rate: 5, quorum: n}\n";
 	struct outcome *outcome = run_text(text, "raft", "mean", "");
-	assert_true(has_note(outcome, "untrained model: lower `workload.rate`"));
+	assert_true(has_note(outcome, "To improve it, lower `workload.rate`"));
 	assert_run(outcome, "completed", "gradient_age_mean = 0");
 	outcome = run_text(text, "raft", "{kind: centered-clipping, tau: 100}", "");
 	assert_true(has_note(outcome, "or raise `aggregator.tau`"));
@@ -106,7 +107,7 @@ TEST(the_duration_of_a_training_ends_with_its_last_round)
 {
 	static const char text[] = "validators: 4\nprotocol: raft\naggregator: mean\nnetwork: {latency: 1 ms}\n"
 							   "workload: {" TINY ", rounds: 5, compute: 1 s, %s}\nfaults: [%s]\n";
-	static const char note[] = "`simulated_s` is not the duration";
+	static const char note[] = "`simulated_s` overstates the duration";
 	struct outcome *outcome = run_text(text, "sessions: 1", "{kind: pause, nodes: [3], from: 4.5 s, until: 12 s}");
 	assert_true(has_note(outcome, note));
 	assert_run(outcome, "completed", "training_s = 5.05 +- .05, simulated_s >= 12");
@@ -119,9 +120,9 @@ TEST(a_note_names_the_honest_nodes_that_seldom_count)
 {
 	static const char text[] = "validators: 5\nprotocol: pbft\naggregator: mean\n%s\n"
 							   "workload: {" TINY ", rounds: 30, quorum: 2, compute: [1 s, 20 s, 1 s, 1 s, 20 s]}\n";
-	static const char *const cases[][2] = {{"", "honest nodes 1 and 4 counted"},
-		{"attacks: [{kind: sign-flip, nodes: [1]}]", "honest node 4 counted"},
-		{"faults: [{kind: crash, nodes: [4], from: 1 s}]", "honest node 1 counted"}};
+	static const char *const cases[][2] = {{"", "honest nodes 1 and 4 were used"},
+		{"attacks: [{kind: sign-flip, nodes: [1]}]", "honest node 4 were used"},
+		{"faults: [{kind: crash, nodes: [4], from: 1 s}]", "honest node 1 were used"}};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		struct outcome *outcome = run_text(text, cases[i][0]);
 		assert_true(has_note(outcome, cases[i][1]));

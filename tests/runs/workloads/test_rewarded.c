@@ -275,7 +275,7 @@ TEST(sessions_without_contributions)
 									   "rewards: {kind: proportional, epochs: 8, sessions: 2}\n");
 	assert_verdict(outcome, "completed");
 	assert_non_null(strstr(outcome->summary.notes,
-		"| 1 of 2 reward sessions paid only for presence, because no contribution was judged during them | "
+		"| 1 of 2 reward sessions paid only for presence, because no contribution was judged during them. Their rewards say nothing about the quality of the work, so check whether items were decided in that time | "
 		"4 of 5 items earned no reward"));
 	outcome_close(outcome);
 }
@@ -285,7 +285,9 @@ TEST(cut_off)
 	struct outcome *outcome = run_text("validators: 4\nprotocol: pbft\nworkload: vector\nstop: {items: 50, time: 5 s}\n"
 									   "rewards: {kind: hybrid, epochs: 3, sessions: 3}\n");
 	assert_verdict(outcome, "limit");
-	assert_string_equal(outcome->summary.notes, "2 of 3 reward sessions were unpaid when the run ended");
+	assert_string_equal(outcome->summary.notes,
+		"2 of 3 reward sessions were unpaid when the run ended, so the KPIs of rewards do not include them. "
+		"Run longer, or use fewer sessions");
 	outcome_close(outcome);
 }
 
