@@ -1,4 +1,4 @@
-/* Real runs of which some stall, never recover or repeat one value: each output says so (docs/topics/statistics.md). */
+/* Real runs of which some stall, never recover or repeat one value: outputs say so (docs/topics/statistics.md). */
 #include "program.h"
 
 static int prepare(void **state)
