@@ -1,16 +1,16 @@
--- A protocol on the built-in graph of blocks, for you to change. As it stands, it is Bullshark.
+-- A template for a DAG protocol. Until you change it, it implements Bullshark.
 --
 --     synod run graph-leaders --set protocol=mine.lua --set 'sweep={}'
 --
--- The graph makes, sends, fetches and orders the blocks. This file gives the leaders, the wait for them, and the commit
--- rule. `graph.fields`, `graph.valid` and `graph.may_advance` can add to blocks, refuse them, and hold a round back.
+-- The library `graph` creates, sends, fetches and orders blocks. This file defines the leaders, how long to wait, and the commit
+-- rule. To add fields to blocks, reject blocks or delay a round, define `graph.fields`, `graph.valid` or `graph.may_advance`.
 -- `synod new study --like rivals` writes a scenario that compares the protocol with others.
 
 local graph = require "graph"
 traits{signed = true} -- messages have room for a signature of `node.signature_size`
 graph.certified = true -- a block joins the graph when a quorum has voted for it; false: at once, as in Mysticeti
 
--- Scenarios set and sweep parameters: `--set protocol.votes=1`.
+-- A scenario can set or sweep a parameter, as in `--set protocol.votes=1`.
 local enough = parameter("votes", 0, "stake of the blocks that commit a leader's block; 0: f + 1", 0)
 if enough == 0 then enough = stake.n - graph.quorum + 1 end
 
@@ -32,14 +32,14 @@ function graph.ready(round)
   return votes >= enough or against >= graph.quorum
 end
 
--- A block has joined this validator's graph, after all its ancestors.
+-- Called when a block is added to this validator's DAG, which happens only after all its ancestors were added.
 function graph.added(block)
   local last = block.round - 1
   local leader = last > committed and leader_block(last)
   if not leader or graph.votes(leader) < enough then return end
   log("enough blocks refer to the leader's -> commit it") -- `synod trace` prints it
 
-  -- Other validators may have committed earlier leaders. A path then leads to these, and they come first.
+  -- Other validators may have committed earlier leaders. If so, this leader has a path to them, and they are committed first.
   local chain = {leader}
   for round = last - 2, committed + 2, -2 do
     local earlier = leader_block(round)

@@ -1,8 +1,8 @@
-# Does a rule of membership remove two attackers, and keep the honest validators?
+# Does a membership rule remove two attackers, and keep the honest validators?
 #
 #     synod plot FILE.h5 --kind seats
 #
-# `synod new mine.lua --kind membership` writes a rule of your own, which `membership: mine.lua` uses.
+# `synod new mine.lua --kind membership` writes a template for your own rule. Select it with `membership: mine.lua`.
 title: A rule of membership against two attackers
 validators: 7
 protocol: pbft

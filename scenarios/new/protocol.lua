@@ -1,21 +1,21 @@
--- A protocol for you to change. Validator 0 orders the requests of the clients, and a majority stores each of them:
+-- A template for a protocol. Validator 0 orders the requests of the clients, and a majority stores each of them:
 --
 --     request -> proposal -> vote -> commit -> reply
 --
 --     synod run textbook-pbft --set protocol=mine.lua
 --
--- synod calls a function of this file when something happens at a validator. Each validator has variables of its own. These
--- are there already: `self`, the number of this validator, from 0 on; `n`, how many there are; `f`, how many may fail.
+-- synod calls a function of this file when something happens at a validator. Each validator has its own variables. Three are
+-- predefined: `self` is this validator's index (from 0), `n` is the number of validators, and `f` is how many may fail.
 
-tolerates = "n > 2f" -- the largest f; "n > 3f" if the protocol bears liars, "f = 0" if it bears no fault
-traits{signed = true} -- messages have room for a signature if validators may lie, or if signatures take time
+tolerates = "n > 2f" -- determines f; write "n > 3f" for Byzantine faults, or "f = 0" for no fault tolerance
+traits{signed = true} -- messages have room for a signature if validators may be Byzantine, or if signatures take time
 
--- Scenarios set and sweep parameters: `--set protocol.needed=3`.
+-- A scenario can set or sweep a parameter, as in `--set protocol.needed=3`.
 local needed = parameter("needed", 0, "validators that must have a request; 0: a majority")
 if needed == 0 then needed = n // 2 + 1 end
 
-local last = 0       -- the latest instance; instances 1, 2, 3, ... are the places in the common order
-local known = {}     -- the requests that have a place already
+local last = 0       -- the latest instance; instances 1, 2, 3, ... are the positions in the log
+local known = {}     -- the requests that already have a position
 local proposals = {} -- at validator 0, by instance: the request
 local votes = {}     -- at validator 0, by instance: the validators that have received it, and their number `n`
 
@@ -23,7 +23,7 @@ function start()
   enter(0, 0) -- view 0, led by validator 0
 end
 
--- A client sends its request to all validators, and again if it gets no answer.
+-- A client sends its request to all validators, and retransmits it if it gets no reply.
 function request(transaction)
   if self ~= 0 or known[transaction] then return end
   last = last + 1
@@ -33,7 +33,7 @@ function request(transaction)
   message.vote(self, last)
 end
 
--- The first parameter of a message is its sender. The others are its fields, in the order of `send` and `multicast`.
+-- A message handler receives the sender, followed by the fields that were passed to `send` or `multicast`.
 function message.proposal(from, instance, transaction)
   send(from, "vote", instance)
 end
@@ -49,10 +49,10 @@ function message.vote(from, instance)
   end
 end
 
--- It may overtake the proposal, and therefore contains the request as well.
+-- A commit message may overtake the proposal, so it contains the request as well.
 function message.commit(from, instance, transaction)
   commit(instance, transaction)
 end
 
--- Nothing replaces validator 0 yet, and lost messages stay lost: the run stalls. A timer could help:
+-- This protocol stalls if validator 0 fails, and it does not resend lost messages. To fix this, you need timers:
 -- `set_timer("retry", 0.5)` calls `function timer.retry()` after half a second.

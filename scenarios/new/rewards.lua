@@ -1,15 +1,15 @@
--- A reward formula for you to change. Shares grow with the square root of the score, which favours small contributors.
+-- A template for a reward formula. Payouts grow with the square root of the score, which favours small contributors.
 --
 --     synod run questions/14-rewards --set rewards=mine.lua
 --
 -- synod divides the pool in proportion to the weights, in whole units of money.
--- Each call runs this file anew: variables do not keep their values from one call to the next.
--- A further parameter `context` has a memory, and each report's sender and stake: see docs/topics/rules-in-lua.md.
+-- synod runs this whole file again for each call, so variables do not keep their values between calls.
+-- To keep state, or to see each report's sender and stake, add a parameter `context` (docs/topics/rules-in-lua.md).
 
--- Scenarios set and sweep parameters: `--set rewards.power=2`.
+-- A scenario can set or sweep a parameter, as in `--set rewards.power=2`.
 local power = parameter("power", 0.5, "exponent of the score; 1: shares in proportion to scores")
 
--- Each participant has a `score`, and a `quality` and a `reliability` from 0 to 10000. The result has a weight of at least 0
+-- Each participant has a `score`, and a `quality` and a `reliability` from 0 to 10000. Return a weight of at least 0
 -- for each participant, in the same order.
 function weights(participants)
   local result = {}

@@ -1,11 +1,11 @@
--- A tariff of `dimweight` for you to change. It bills each half kilogram that a parcel has begun.
+-- A template for a tariff of the parcel workload `dimweight`. It rounds the weight up to the next half kilogram.
 --
 --     synod run charges --set workload.billed=mine.lua
 --
 -- synod multiplies the results by the prices `per_kg` and `per_m3`, in whole units of money.
--- Each call runs this file anew: variables do not keep their values from one call to the next.
+-- synod runs this whole file again for each call, so variables do not keep their values between calls.
 
--- Scenarios set and sweep parameters: `--set workload.billed.step=1`.
+-- A scenario can set or sweep a parameter, as in `--set workload.billed.step=1`.
 local step = parameter("step", 0.5, "weights are rounded up to a multiple of it, in kg")
 
 -- `weight` is the decided weight in kg, and `volume` the measured volume in cubic metres. The result is a list of the weight

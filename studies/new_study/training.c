@@ -114,10 +114,10 @@ static bool propose_reading(struct study *study, const char *label)
 	const bool may_omit = !study_has(study, DATA_FEATURES) && !study_has(study, DATA_MISSING);
 	const char *inputs = study_choose_inputs(study);
 	if (labels_are_numbers(study, label) && !draft_is_set(draft, "workload.model")) {
-		draft_propose(draft, "workload.model", "linear", "the labels are taken for numbers; logistic learns classes");
+		draft_propose(draft, "workload.model", "linear", "treats the labels as numbers; use logistic for classes");
 	}
 	if (strcmp(inputs, "[]") != 0) {
-		draft_propose(draft, "workload.inputs", inputs, "they learn from these");
+		draft_propose(draft, "workload.inputs", inputs, "the columns that the models learn from");
 	}
 	const uint32_t n_owners = count_owners(study);
 	if (n_owners > 0 && !draft_is_set(draft, "workload.population")) {
