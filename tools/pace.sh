@@ -1,6 +1,11 @@
 #!/bin/sh
-# Prints the table of docs/validation/performance.md that compares the default of `window` with fixed windows and
-# delays.
+# With CPU costs or bandwidth limits, a leader that proposed each request at once would keep all processors busy with
+# votes. Leaders of PBFT and Raft therefore choose how fast they propose (`window: auto`, protocols/pace.h). This script
+# compares that default with eleven fixed windows and delays, for 4 to 31 validators and loads of 1 to 90 %.
+#
+# When last measured, the default's latency exceeded that of the best fixed setting by at most 5 % in 97 of 120 cases,
+# and by 27 % at worst. With exponential delays and 20,000 predictions per second, Raft's latency can be 2.2 times as
+# high, because its log waits for reordered messages.
 #
 #   sh tools/pace.sh [SYNOD [PROTOCOL...]]      some minutes
 #

@@ -126,6 +126,11 @@ def aggregators() -> None:
 
 
 def queue() -> None:
+    """Times the event queue with the hold model, in which each event schedules a new one.
+
+    The delay is 0.1 plus an exponential time with mean 0.9. With 100,000 pending events, an event took 276 ns in synod,
+    366 ns in Cimba 3.0.0 RC1, 620 ns in ns-3.37 with its priority queue, and 8,004 ns in SimPy. Each simulator has its
+    own version of the model, and the other three ran on faster machines."""
     print(f"an event: {bench('hold', '--pending', '100000')['ns_per_event']:.0f} ns")
 
 
