@@ -1,7 +1,13 @@
 # The questions of docs/topics/questions.md, read by tools/questions.sh. The folder tools/answers/ has the words of their
 # answers. Numbers come from the results, by the commands in $(...). A scenario's claims and the
 # functions holds_... state the conclusions that are tried at its neighbours.
-# The first paragraph has one or two sentences, which give the answer with its setting, and stay true if they are quoted alone.
+#
+# Each answer has three parts: what happened in our study and why, the variations in which it also held, and those in which
+# it did not. A new counterexample adds an item to the last part, and never a condition to the first.
+# shellcheck shell=sh
+
+# shellcheck disable=SC2034 # the answers use these labels of their second and third parts
+held='**Where it also held.**' not_held='**Where it did not hold.**'
 
 . tools/answers/protocols.sh
 . tools/answers/decisions.sh
@@ -9,15 +15,34 @@
 
 answers() {
 	cat <<END
-# Questions
+# Research questions and answers
 
-Small scenarios answer these questions, and \`synod list scenarios\` shows them under the same numbers. Questions 01 to 12 come from [BlockchainDT](../validation/systems.md#blockchaindt), a ledger of parcel weights. Brackets contain 95 % confidence intervals, unless both ends are within 5 % of the number.
+This page answers 27 research questions with small simulation studies. Each answer first says what happened in our study and why. It then lists the variations of the study in which the result also held, and those in which it did not. These lists cover only what we tried, so test your own setting before you rely on a result. Questions 01 to 12 come from [BlockchainDT](../validation/systems.md#blockchaindt), a ledger of parcel weights.
 
-\`synod run questions/08-consistency\` runs a scenario and tests its [claims](claims.md), and \`--kpi latency_mean_s\` prints another KPI. The file's comment has the options for its variations, and for the searches of \`synod explore\` that give the worst attacks. The main conclusions also hold for these variations, unless the answer says otherwise.
+Every study ships with synod, and \`synod list scenarios\` shows it under the number of its question. For example, \`synod run questions/08-consistency\` repeats study 08 and tests its [claims](claims.md). The comment at the top of each scenario file gives the options for its variations.
 
-In many scenarios, each validator predicts the weight of a parcel. A *scorer* may reject suspicious predictions: \`mad\` rejects those far from the median. An *aggregator*, such as the mean, combines the first quorum of predictions into the *decision*. An *instance* is one batch that the protocol orders, and *shards* are the validators' partitions of the training data. Stakes are equal, except in question 26. A validator has one CPU core, unless an answer says otherwise.
+The answers use the terms of [How a simulation works](workloads/README.md), and these conventions:
 
-The "worst attack found" comes from [a search](../guide/explore.md) of a few hundred runs, so worse ones may exist. Among [the attacks](../reference/attacks.md), \`adaptive\` tries many values against the defence and sends the most harmful, \`targeted\` scales or shifts a prediction, and \`gradient\` is FGSM. \`alie\` (A Little Is Enough), \`fang\` and \`min-max\` stay near the honest values, and \`mimic\` copies one. \`slow-primary\` delays proposals, and \`censor\` and \`pick-reports\` let a leader choose the predictions. \`inner-product\` sends a negative multiple of the honest mean, and \`free-rider\` copies a prediction or decision.
+- Brackets give the 95 % confidence interval of a number. They are omitted if both ends are within 5 % of the number.
+- Unless an answer says otherwise, validators have equal stakes and one CPU core each.
+- An *instance* is one execution of the consensus protocol, which orders one batch of requests. A *shard* is one validator's part of the training data.
+- In many studies, the validators predict [the billable weights of parcels](workloads/dimweight.md). For light parcels, a formula based on the volume replaces the validator's model. A variation *with the model alone* switches this formula off (\`volumetric: off\`).
+- The scorer \`mad\` rejects predictions that are far from the median.
+- The *worst attack found* is the result of [an automatic search](../guide/explore.md) of a few hundred runs, so worse attacks may exist.
+
+The following [attacks](../reference/attacks.md) appear in the answers:
+
+| attack | what the attacker does |
+|---|---|
+| \`targeted\` | scales or shifts its prediction |
+| \`gradient\` | perturbs its model's input with the fast gradient sign method (FGSM) |
+| \`alie\` (A Little Is Enough), \`fang\`, \`min-max\` | sends a biased value that stays close to the honest ones |
+| \`adaptive\` | tries many values against the defence, and sends the most harmful one |
+| \`free-rider\` | copies a prediction or a decision to avoid the work |
+| \`label-flip\`, \`backdoor\` | trains on samples that it has mislabelled |
+| \`silent\` | sends nothing |
+| \`slow-primary\` | delays its proposals while it is the leader |
+| \`censor\`, \`pick-reports\` | omits or reorders predictions while it is the leader, and so chooses which ones count |
 END
 	question 01-overhead "How do messages and latency grow with the number of validators?" \
 		--kind scaling --kpi latency_mean_s --by protocol --x validators --where node.crypto=ed25519

@@ -19,6 +19,7 @@
 # The conclusions of answer 05 are the `claims` of its scenario, which count as false unless they are supported. The function
 # holds_05 states further ones with `check`, such as those that no claim can test. All must be true for the scenario and for
 # each neighbour, unless the answer names the neighbour with `ends`: one of them must then be false. Otherwise the status is 1.
+# An answer that says where it also held names these neighbours with `also`, which fails if `ends` names them too.
 # A neighbour with a sweep of its own skips the claims whose points it lacks.
 #
 # Below the heading `# Neighbours, also in pairs:`, any two that set different keys make a further neighbour, `FIRST and
@@ -314,7 +315,13 @@ ends() {
 	printf '%s\n' "$1" >>"$results/$name.ends"
 }
 
-# ending PHRASE FUNCTION ARGUMENT...: `at`, in such a sentence that names the neighbour in its own words.
+# also PHRASE: the phrase, in a sentence which says that the answer also holds at this neighbour.
+also() {
+	at "$1" printf '%s' "$1"
+	printf '%s\n' "$1" >>"$results/$name.also"
+}
+
+# ending PHRASE FUNCTION ARGUMENT...: `at`, in a sentence which says in its own words that the answer ends at this neighbour.
 ending() {
 	ends "$1" >/dev/null
 	at "$@"
@@ -394,7 +401,9 @@ referee() {
 		broken=$(at "$phrase" conclusions </dev/null) || broken="?: the runs failed"
 		broken=$(printf '%s\n' "$broken" | newly_broken "$phrase")
 		if grep -qxF -e "$phrase" "$results/$name.ends"; then
-			if [ -z "$broken" ]; then
+			if grep -qxF -e "$phrase" "$results/$name.also"; then
+				broken="the answer says both that it holds here and that it ends here"
+			elif [ -z "$broken" ]; then
 				broken="the answer says that it ends here, but all its conclusions hold"
 			else
 				broken=$(printf '%s\n' "$broken" | grep '^?' || :)
@@ -416,6 +425,7 @@ question() {
 	fi
 	runs "$name"
 	: >"$results/$name.ends"
+	: >"$results/$name.also"
 	"answer_${name%%-*}" >"$results/$name.answer"
 	printf '%s%s\n\n' "$heading" "$title"
 	head -n 1 "$results/$name.answer"

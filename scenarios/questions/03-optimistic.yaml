@@ -6,10 +6,14 @@
 #
 # Neighbours:
 #   with ten validators: --set validators=10
+#   with 31 validators: --set validators=31 --set 'sweep={protocol.fast_path: [off, on], workload.concurrency: [off], workload.conflict: [0]}'
 #   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}'
 #   with one silent validator: --set 'attacks=[{kind: silent, nodes: [3]}]'
 #   with three validators in Europe and one in America: --set 'network.latency={kind: regions, matrix: aws, place: [euw1, euc1, use1]}' --set 'sweep={protocol.fast_path: [off, on], workload.concurrency: [off], workload.conflict: [0]}'
-#   at ten updates a second: --set 'workload.arrivals.rate=10 /s'
+#   at ten updates per second: --set 'workload.arrivals.rate=10 /s'
+#   with large requests on narrow links: --set validators=10 --set 'network={latency: 1 ms, bandwidth: 100 Mbit/s}' --set workload.size=10kB --set 'workload.arrivals.rate=10 /s' --set 'sweep={protocol.fast_path: [off, on], workload.concurrency: [off], workload.conflict: [0]}'
+#   with widely varying delays: --set network.latency.sigma=1.5 --set 'workload.arrivals.rate=10 /s' --set 'sweep={protocol.fast_path: [off, on], workload.concurrency: [off], workload.conflict: [0]}'
+#   with 5 % of the messages lost: --set network.loss=0.05 --set 'sweep={protocol.fast_path: [off, on], workload.concurrency: [off], workload.conflict: [0]}'
 #
 # Searches, with the options of `synod explore`:
 #   one attacker: --worst latency_mean_s --liars 1 --runs 200 --set 'sweep={protocol.fast_path: [off, on]}'

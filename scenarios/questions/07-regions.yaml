@@ -7,7 +7,7 @@
 # Neighbours:
 #   with four validators: --set validators=4
 #   with 31 validators: --set validators=31 --set replications=5
-#   at 100 requests a second: --set 'workload.arrivals.rate=100 /s' --set stop.items=500
+#   at 100 requests per second: --set 'workload.arrivals.rate=100 /s' --set stop.items=500
 #   with the regions in reverse order: --set 'zip={case: [cloud regions], network.latency: [{kind: regions, matrix: aws, jitter: {kind: exponential, mean: 5 ms}, place: [sae1, apse2, apse1, apne1, euc1, euw1, usw2, use1]}]}'
 #   with one validator down: --set 'faults=[{kind: crash, nodes: [2], from: 0 s}]'
 #   if only the leader's role moves: --set 'zip={case: [leader in North America, leader in South America], network.latency: [{kind: regions, matrix: internet, jitter: {kind: exponential, mean: 5 ms}}, {kind: regions, matrix: internet, jitter: {kind: exponential, mean: 5 ms}, place: [sa, eu, na, ap, jp, au, na, eu, sa, ap]}]}'

@@ -7,8 +7,8 @@
 #
 # Neighbours:
 #   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}' --set replications=40
-#   at 100 requests a second: --set 'sweep={workload: [{kind: kv, clients: 8, conflict: 0.2, arrivals: 100 /s}], protocol: [eventual, raft, pbft]}'
-#   with ten exchanges a second: --set 'sweep={workload: [{kind: kv, clients: 8, conflict: 0.2, arrivals: 20 /s}], protocol: [{kind: eventual, interval: 100 ms}, raft]}' --set 'zip={case: [2+6 of 8], faults: [[{kind: partition, groups: [[0, 7]], from: 10 s, until: 20 s}]]}'
+#   at 100 requests per second: --set 'sweep={workload: [{kind: kv, clients: 8, conflict: 0.2, arrivals: 100 /s}], protocol: [eventual, raft, pbft]}'
+#   with ten exchanges per second: --set 'sweep={workload: [{kind: kv, clients: 8, conflict: 0.2, arrivals: 20 /s}], protocol: [{kind: eventual, interval: 100 ms}, raft]}' --set 'zip={case: [2+6 of 8], faults: [[{kind: partition, groups: [[0, 7]], from: 10 s, until: 20 s}]]}'
 title: Availability and consistency in a partition
 seed: 28
 replications: 30

@@ -8,10 +8,11 @@
 #   if wrong results look good: --set workload.plausible=75 --set replications=10
 #   with two possible answers: --set workload.answers=2 --set replications=20
 #   with 2000 jobs: --set stop.items=2000 --set replications=16 --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}'
-#   with 20 jobs a second: --set 'workload.arrivals.rate=20 /s' --set replications=10
+#   with 20 jobs per second: --set 'workload.arrivals.rate=20 /s' --set replications=10
 #   with ten times the stake: --set 'workload.stake=0.2 ether' --set replications=120 --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}'
 #   if two of the four validators skip their checks: --set 'attacks=[{kind: skip-check, count: 2}]' --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}'
 #   if wrong results look clearly bad: --set workload.plausible=30 --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}' --set replications=20
+#   if caught workers keep getting jobs: --set workload.reputation=off --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}' --set replications=10
 #
 # Searches, with the options of `synod explore`:
 #   one validator: --worst job_profit_lazy --liars 1 --runs 200 --set 'zip={workload.verify: [spot-check], workload.checks: [0.5]}'

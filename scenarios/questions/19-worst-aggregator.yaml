@@ -7,6 +7,7 @@
 #
 # Neighbours:
 #   with nine validators: --set validators=9
+#   under PBFT: --set protocol=pbft
 title: The worst attack on each aggregator
 stop: {items: 30}
 validators: 7

@@ -6,6 +6,7 @@
 # Neighbours:
 #   with seven validators: --set validators=7
 #   with twice the delay: --set network.latency.median=40ms
+#   in one data centre: --set network.latency.median=0.5ms
 title: Error of a moving truth by protocol
 seed: 42
 replications: 10

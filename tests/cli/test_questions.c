@@ -46,16 +46,7 @@ TEST(they_have_claims_that_fit)
 		0, NULL);
 }
 
-static size_t sentences_of_first_paragraph(const char *section)
-{
-	size_t n = 1;
-	for (const char *at = section + strspn(section, "\n"); *at != '\n' && *at != '\0'; at++) {
-		n += strncmp(at, ". ", 2) == 0;
-	}
-	return n;
-}
-
-TEST(each_has_an_answer_with_a_short_opening)
+TEST(each_has_an_answer_in_three_parts)
 {
 	char path[512];
 	snprintf(path, sizeof(path), "%s/docs/topics/questions.md", getenv("SOURCE"));
@@ -69,8 +60,9 @@ TEST(each_has_an_answer_with_a_short_opening)
 		begin = strchr(begin + 1, '\n');
 		const char *end = strstr(begin, "\n## ");
 		char *section = end == NULL ? strdup(begin) : strndup(begin, (size_t)(end - begin));
-		if (sentences_of_first_paragraph(section) > 2) {
-			fail_msg("the first paragraph about %s has more than two sentences", name);
+		const char *held = strstr(section + strspn(section, "\n"), "\n**Where it also held.**");
+		if (held == NULL || strstr(held, "\n**Where it did not hold.**") == NULL) {
+			fail_msg("the answer to %s must give a result, then where it held, then where it did not", name);
 		}
 		free(section);
 	}
@@ -124,6 +116,12 @@ TEST(an_answer_holds_at_its_neighbours_or_says_where_it_ends)
 	expect(
 		"END='on a slow network' RESULTS=kept sh $SOURCE/tools/questions.sh $SYNOD >/dev/null && cat docs/topics/questions.md",
 		0, "Yes, but not on a slow network.");
+	expect(
+		"sed -i 's/Yes/Yes, also $(also \"$ALSO\")/' tools/answers.sh && export END='on a slow network' RESULTS=kept && "
+		"ALSO='with five servers' sh $SOURCE/tools/questions.sh $SYNOD",
+		0, "Yes, also with five servers, but not on a slow network.");
+	expect("ALSO='on a slow network' END='on a slow network' RESULTS=kept sh $SOURCE/tools/questions.sh $SYNOD", 1,
+		"02, on a slow network: the answer says both that it holds here and that it ends here");
 }
 
 /* The claim about `none` does not fit the last neighbour, whose sweep lacks it. */
