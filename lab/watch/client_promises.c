@@ -68,7 +68,8 @@ void durability_recommitted(struct node *node, const struct instance_record *rec
 	struct lab *lab = lab_of(node);
 	if (durability_is_promised(lab) && record->accepted_digest != 0 && record->accepted_digest != digest) {
 		watch_violated(lab, "durability", node->id, node->id, instance, record->accepted_digest, digest,
-			"a client accepted a reply based on one batch of this instance (value_a), but another batch was committed (value_b)");
+			"a client accepted an answer from one batch of this instance (value_a), but another batch was committed "
+			"(value_b)");
 	}
 }
 
@@ -84,7 +85,7 @@ void durability_accepted(struct lab *lab, transaction_id id, uint64_t instance)
 	}
 	if (instance == 0 || instance >= lab->watch->n_instances) {
 		watch_violated(lab, "durability", transaction->sent_to, transaction->sent_to, instance, id, 0,
-			"a client accepted a reply that no honest validator computed");
+			"a client accepted an answer that no honest validator has computed");
 		transaction->instance = 0;
 		return;
 	}
@@ -173,7 +174,8 @@ static void check_places(struct lab *lab)
 		if (missing[instance] > 0) {
 			watch_violated(lab, "durability", record->first_node, record->first_node, instance, missing[instance],
 				record->batch->digest,
-				"clients accepted replies for transactions (value_a in total) that are missing from the batch committed in this instance (value_b)");
+				"clients accepted answers from this instance to transactions (value_a: their number) that its "
+				"committed batch (value_b) does not contain");
 		}
 	}
 	free(missing);
@@ -195,7 +197,8 @@ void durability_finish(struct lab *lab)
 		if (lost != TRANSACTION_NONE) {
 			uint64_t instance = transaction_of(lab, lost)->instance;
 			watch_violated(lab, "durability", i, i, instance, lost, replica_of(lab, i)->applied,
-				"the validator has executed all instances up to this or a later one (value_b), but never executed a transaction (value_a) for which a client had accepted a reply");
+				"the validator has executed all instances up to this or a later one (value_b), but not a transaction "
+				"(value_a) whose answer a client had accepted");
 		}
 	}
 }

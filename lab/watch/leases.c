@@ -29,7 +29,7 @@ void watch_conclude_leases(struct lab *lab)
 	const struct terms *terms = &lab->watch->terms;
 	if (terms->elected_at > 0 && lab->watch->n_violations == 0) {
 		watch_violated(lab, "lease", terms->lease_holder, terms->elected, 0, 0, 0,
-			"the first server could still serve reads under its lease when the second one was elected");
+			"the first server could still answer reads when the second one was elected");
 		lab->watch->violations[0].at = terms->elected_at;
 	}
 }

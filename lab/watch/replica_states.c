@@ -84,7 +84,7 @@ static inline struct state_record *compare(
 		*record = (struct state_record){history, state, node->id, true, false};
 	} else if (record->history == history && record->state != state) {
 		watch_violated(lab, "state", record->node, node->id, instance, record->state, state,
-			"reached different states after executing the same batches");
+			"have different states after the same batches");
 	}
 	return record->history == history && record->state == state ? record : NULL;
 }
