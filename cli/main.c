@@ -82,7 +82,7 @@ static void print_usage(void)
 		if (commands[i] == groups[group].first) {
 			printf("\n%s:\n", groups[group++].heading);
 		}
-		printf("  %-9s %s\n", commands[i]->name, commands[i]->summary);
+		printf("  %-9s  %s\n", commands[i]->name, commands[i]->summary);
 	}
 	printf(
 		"\n`synod help COMMAND` describes a command's options, with an example. `synod --version` prints the version.\n");
