@@ -18,7 +18,7 @@ static const struct option_spec options[] = {
 		"find the values of these keys that fit best; KEY=LOW:HIGH limits the search (default: up to a factor of 1000 from "
 		"the scenario's value)"},
 	{"--rows", NULL, "1,3,5-7",
-		"fit only these rows, and predict the others; `all` fits all rows without cross-validation (default: all rows, with leave-one-out cross-validation)"},
+		"fit only these rows, and predict the others; `all` fits all rows without cross-validation (default: all rows, with cross-validation in up to five folds)"},
 	{"--kpi", NULL, "KPI,...", "use only these KPIs of the table"},
 	{"--as", NULL, "COLUMN=NAME", "treat this column as the key or KPI NAME; `none` ignores the column (repeatable)"},
 	{"--set", NULL, "KEY=VALUE",
