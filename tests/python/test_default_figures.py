@@ -177,6 +177,17 @@ class Axes(Case):
         self.assertIn("The x axis is logarithmic.", words(chosen))
         self.assertTrue(chosen.data.equals(linear.data))
 
+    def test_an_error_that_grows_linearly_keeps_a_linear_axis(self):
+        def figure(*offsets):
+            return synod.run({"validators": 7, "protocol": "raft", "stop": {"items": 20},
+                              "workload": {"kind": "readings", "data": {"kind": "walk", "noise": 0.1}, "quorum": "n"},
+                              "attacks": [{"kind": "targeted", "count": 2, "offset": 1}]},
+                             sweep={"attacks.0.offset": offsets, "aggregator": ["median", "mean"]}).plot("panels")
+
+        said = "The y axis is logarithmic."
+        self.assertNotIn(said, words(figure(0, 30, 60, 90)))
+        self.assertIn(said, words(figure(1, 10, 100)))  # a straight line again, on two logarithmic axes
+
     def test_the_nodes_of_a_fault_do_not_read_as_a_count(self):
         result = synod.run({**SMALL, "faults": [{"kind": "crash", "nodes": [1], "from": "0 s"}]},
                            sweep={"faults.0.nodes": [[3], [0]]})
