@@ -333,6 +333,22 @@ TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
 	expect("$SYNOD effect s.yaml --defaults -q", 0, "`faults.0.at_once`");
 }
 
+/* The automatic limit is three standard deviations of the noise. */
+TEST(a_tolerance_that_follows_the_swept_noise_gets_a_note)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: readings, data: {kind: walk, noise: 1}}\nstop: {items: 10}\n"
+		"attacks: [{kind: targeted, count: 1, offset: 2}]\nsweep: {workload.data.noise: [2, 0.5]}\n");
+	only_first_says("", "--set workload.max_error=1", "ranges from 1.5 to 6 in this sweep");
+	only_first_says("", "--set 'sweep={validators: [4, 7]}'", "grows with the noise");
+}
+
+TEST(a_table_of_single_runs_says_so)
+{
+	write_file("s.yaml", "validators: 4\nworkload: requests\nstop: {items: 5}\nsweep: {protocol: [raft, pbft]}\n");
+	only_first_says("", "--set replications=2", "each row is a single run");
+}
+
 TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 {
 	write_file("s.yaml",
