@@ -196,6 +196,20 @@ static const struct plugin *find_sibling(const struct param *table, const char *
 	return found;
 }
 
+static bool is_swept(const struct reader *reader, const struct key_path *path)
+{
+	bool sweeps = false;
+	for (size_t i = 0; i < reader->n_swept; i++) {
+		sweeps |= !strcmp(reader->swept[i]->key, path_text(path).text);
+	}
+	return sweeps;
+}
+
+static bool sweeps_kind(const struct reader *reader, const struct key_path *path)
+{
+	return is_swept(reader, &(struct key_path){path, "kind", 0});
+}
+
 /* Reports a key that another kind has. A sweep over kinds can give it only to that kind. False: no kind has it. */
 static bool refuse_key_of_sibling(
 	struct reader *reader, const struct tree *key, const char *value, const char *kind, const struct key_path *path)
@@ -206,19 +220,16 @@ static bool refuse_key_of_sibling(
 	}
 	diagnostics_error(reader->diagnostics, key->place, "unknown key `%s` for %s: other kinds have it, such as %s",
 		excerpt(path_text(&(struct key_path){path, key->text, 0}).text).text, kind, sibling->name);
-	diagnostics_note(reader->diagnostics,
-		"to compare kinds with different keys, sweep whole values: `%s: [{kind: %s, ...}, {kind: %s, %s: %s, ...}]`",
-		path_text(path).text, kind, sibling->name, key->text, excerpt(value).text);
-	return true;
-}
-
-static bool sweeps_kind(const struct reader *reader, const struct key_path *path)
-{
-	bool sweeps = false;
-	for (size_t i = 0; i < reader->n_swept; i++) {
-		sweeps |= !strcmp(reader->swept[i]->key, path_text(&(struct key_path){path, "kind", 0}).text);
+	char instead[400] = "";
+	if (sweeps_kind(reader, path)) {
+		snprintf(instead, sizeof(instead),
+			", and remove `%.100s.kind` from the sweep. To run only one kind, add --set %.100s.kind=%.60s",
+			path_text(path).text, path_text(path).text, sibling->name);
 	}
-	return sweeps;
+	diagnostics_note(reader->diagnostics,
+		"to compare kinds with different keys, sweep whole values: `%s: [{kind: %s, ...}, {kind: %s, %s: %s, ...}]`%s",
+		path_text(path).text, kind, sibling->name, key->text, excerpt(value).text, instead);
+	return true;
 }
 
 bool refuse_key(struct reader *reader, const struct tree *key, const struct param *table, const char *section,
@@ -271,7 +282,8 @@ bool refuse_key(struct reader *reader, const struct tree *key, const struct para
 				swept = true;
 			}
 		}
-		if (sweeps_kind(reader, path) && refuse_key_of_sibling(reader, key, "VALUE", kind, path)) {
+		const bool varies_kind = sweeps_kind(reader, path) || (path && is_swept(reader, path));
+		if (varies_kind && refuse_key_of_sibling(reader, key, "VALUE", kind, path)) {
 			return false;
 		}
 		suggest_place(reader->all_keys, key->text, !path && !*section, swept, suggestion, sizeof(suggestion));

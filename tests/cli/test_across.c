@@ -57,6 +57,17 @@ TEST(a_key_that_only_some_swept_attacks_have_leads_to_whole_entries)
 {
 	write_file("s.yaml", SENSORS "sweep: {attacks.0.kind: [honest, sign-flip]}\n");
 	expect("$SYNOD check s.yaml --set attacks.0.factor=4", 1, "sweep whole values: `attacks.0: [{kind: honest");
+	expect("$SYNOD check s.yaml --set attacks.0.factor=4", 1, "and remove `attacks.0.kind` from the sweep");
+	expect("$SYNOD check s.yaml --set 'sweep={scorer: [none, mad]}' --set scorer.threshold=0.5", 1,
+		"sweep whole values: `scorer: [{kind: none, ...}, {kind: mad, threshold: VALUE");
+}
+
+TEST(a_swept_entry_and_its_swept_kind_have_different_headings)
+{
+	write_file("s.yaml",
+		SENSORS "sweep: {attacks.0: [{kind: honest, count: 1}, {kind: honest, count: 2}], "
+				"attacks.0.kind: [honest, sign-flip]}\n");
+	expect("$SYNOD run s.yaml -q | head -n 2", 0, "attacks.0.kind");
 }
 
 TEST(the_options_of_the_table_change_no_byte_of_the_file)
