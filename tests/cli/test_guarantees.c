@@ -13,7 +13,7 @@ ALL_TESTS_WITH(make_folder, remove_folder);
 /* Prints the sentences that name causes, without their last words. */
 #define CAUSES(options) \
 	"$SYNOD run t.yaml -o t.h5 --force " options " 2>&1 | tr -s ' \\n' ' ' | " \
-	"sed 's/although the attackers [^.]*\\(.faulty.\\)*[.] /\\n@/g' | sed -n 's/^@\\([A-Za-z]* [a-z]*\\).*/\\1/p'"
+	"sed 's/although the attackers [^.]*\\(.faulty.\\)*[.] /\\n@/g' | sed -n 's/^@\\([A-Za-z]* [A-Za-z()]*\\).*/\\1/p'"
 
 TEST(a_quorum_lets_liars_in_whatever_the_application_is)
 {
@@ -98,21 +98,21 @@ TEST(gaps_and_invented_identities_are_named)
 {
 	write_file("t.csv", "a,b,c,d,e,f,g\n1.5,2,3,4,5,6,7\n1,2,3,4,5,,\n");
 	write_file("t.yaml", SEVEN "workload: {kind: readings, data: t.csv, quorum: n}\n");
-	prints(CAUSES(""), "Gaps in the data are");
-	prints(CAUSES("--set workload.vector=2"), "Gaps in the data are");
+	prints(CAUSES(""), "Gaps in");
+	prints(CAUSES("--set workload.vector=2"), "Gaps in");
 	write_file("t.yaml", SEVEN WALK);
 	prints(CAUSES("--set workload.identities=open --set 'attacks=[{kind: targeted, nodes: [0], offset: 9}, "
 				  "{kind: sybil, nodes: [0], identities: 9}]'"),
-		"Invented (Sybil) identities");
+		"Invented (Sybil)");
 }
 
 TEST(values_that_only_liars_report_are_named_but_not_counted)
 {
 	write_file("t.csv", "a,b,c,d,e,f,g\n1.5,2,3,4,5,6,7\n1,,3,,,,\n");
 	write_file("t.yaml", SEVEN "workload: {kind: readings, data: t.csv, quorum: n}\n");
-	prints(CAUSES(""), "Gaps in the data are");
+	prints(CAUSES(""), "Gaps in");
 	prints(KPI_OF("outside_honest", ""), "0");
-	prints(CAUSES("--set workload.vector=2"), "Gaps in the data are");
+	prints(CAUSES("--set workload.vector=2"), "Gaps in");
 }
 
 TEST(crashes_are_not_blamed_on_the_quorum)

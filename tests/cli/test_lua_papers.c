@@ -325,7 +325,7 @@ TEST(the_search_names_a_known_limit)
 		"traits{known_limit = 'it needs every validator'}\nfunction request(t) broadcast('has', t) end\n"
 		"function message.has(from, t) if collect(from, n, t) then commit(t + 1, t) end end\n");
 	expect("$SYNOD explore base.yaml --set protocol=limited.lua --runs 12 -j 1 || true", 0,
-		"no finding: it needs every validator");
+		"not reported as a violation: it needs every validator");
 }
 
 TEST(turns_are_no_changes_of_leader)

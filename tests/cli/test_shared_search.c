@@ -4,7 +4,7 @@
 #define MPIRUN \
 	"OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 ASAN_OPTIONS=detect_leaks=0 mpirun --oversubscribe "
 #define SCENARIO "validators: 4\nprotocol: pbft\nnetwork: {latency: 10 ms}\nworkload: requests\nstop: {items: 2}\n"
-#define WITHOUT_TIMES " | sed 's/ in [0-9.]* s, [0-9]* a second//'"
+#define WITHOUT_TIMES " | sed 's/ in [0-9.]* s, [0-9]* per second//'"
 #define FIT "calibrate s.yaml --to rows.csv --fit network.latency --figure none -q -j 1"
 #define WORST "explore s.yaml --worst latency_mean_s --runs 40 -q -j 1 -o "
 

@@ -4,7 +4,7 @@
 #include "base/spelling.h"
 #include "results/settings.h"
 
-#define FEW_ROWS "fewer training rows than there are shards"
+#define FEW_ROWS "fewer training samples than there are shards"
 #define NO_WAIT "rounds do not wait for their gradients"
 
 /* Each run has two warnings of its own. Bulyan does not fit, and the crash comes too late. */
