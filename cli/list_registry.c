@@ -7,6 +7,7 @@
 #include "attacks/own_params.h"
 #include "attacks/choose.h"
 #include "protocols/protocol.h"
+#include "scenarios/scenario.h"
 #include "base/param_kind.h"
 #include "base/text.h"
 
@@ -90,6 +91,14 @@ static bool print_built_in(const void *of, const char *what)
 	return false;
 }
 
+/* Keys such as `sweep` and `caption` have readers of their own. Their kind is only a placeholder, so their help has to
+ * describe their form. */
+static bool has_own_form(const struct param *param)
+{
+	const struct param *key = param_find(scenario_params, param->name);
+	return key != NULL && key->help == param->help && key->kind == PARAM_NAMES && key->words == NULL;
+}
+
 /* `known`: parameters that are left out, since they were printed before; NULL: none. */
 static void print_params(const struct param *params, enum keys which, const struct param *known, const char *indent)
 {
@@ -99,6 +108,9 @@ static void print_params(const struct param *params, enum keys which, const stru
 			continue;
 		}
 		printf("%s%-20s %s%s\n", indent, params->name, strlen(params->name) < 20 ? "" : " ", params->help);
+		if (has_own_form(params)) {
+			continue;
+		}
 		printf("%s%-20s   %s", indent, "", list_kind_name(params));
 		if (params->each != 0) {
 			printf(", or a list or distribution with a value for each validator");
