@@ -134,7 +134,7 @@ static const uint32_t *validators_of(struct taking *taking, const char *const *n
 	}
 	if (taking->request->sources != NULL) {
 		text_add_note(taking->note,
-			"no header names all sources, so the rows count in the order of the validators, from `%s` on",
+			"no header lists all sources, so the rows are assigned to the validators in order, starting with `%s`",
 			excerpt(taking->request->sources->names[0]).text);
 	}
 	for (uint32_t i = 0; i < taking->table->n_rows; i++) {

@@ -4,8 +4,10 @@
 #include "needs.h"
 
 #include "base/param_kind.h"
+#include "base/text_wrap.h"
 #include "protocols/questions.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -140,10 +142,10 @@ void when_add_plugins(struct text *out, const char *when)
 				continue;
 			}
 			if (n++ == 0) {
-				text_add(out, any ? "; " : " (");
+				text_add(out, any ? "; " : " (parts that do: ");
 				text_add(out, kind->key);
 			}
-			text_add(out, n == 1 ? ": " : ", ");
+			text_add(out, n == 1 ? " " : ", ");
 			add_meant_plugin(out, *plugin, condition.phrase);
 			any = true;
 		}
@@ -151,7 +153,7 @@ void when_add_plugins(struct text *out, const char *when)
 	text_add(out, any ? ")" : "");
 }
 
-/* Does `KEY OP VALUES` or a condition on facts hold? `out` says it in words, "protocol.reads is lease". */
+/* Does `KEY OP VALUES` or a condition on facts hold? `out` says it in words, "`protocol.reads` is `lease`". */
 static bool condition_holds(const struct judge *judge, const struct param *table, const void *settings,
 	const struct key_path *path, const char *when, char *out, size_t size)
 {
@@ -168,9 +170,12 @@ static bool condition_holds(const struct judge *judge, const struct param *table
 	assert(n == 3);
 	struct found_param found = when_find(judge->scenario, table, settings, path, key);
 	const char *words = !strcmp(op, "=") ? "is" : !strcmp(op, "!=") ? "is not" : "is above";
-	size_t at = (size_t)snprintf(out, size, "%s %s ", found.path, words);
-	for (const char *c = values; *c && at + 5 < size; c++) {
-		at += (size_t)snprintf(out + at, size - at, *c == '|' ? " or " : "%c", *c);
+	const char *quote = isdigit((unsigned char)*values) ? "" : "`";
+	snprintf(out, size, "`%s` %s", found.path, words);
+	for (const char *value = values; *value != '\0'; value += *value == '|') {
+		const size_t length = strcspn(value, "|");
+		text_append(out, size, "%s %s%.*s%s", value == values ? "" : " or", quote, (int)length, value, quote);
+		value += length;
 	}
 	if (protocol_meets(&judge->scenario->protocol, when)) {
 		return true;

@@ -256,13 +256,14 @@ static void report_unpaid(
 	} else if (n_unearned > 0) {
 		outside_add_note(outside,
 			NOTE("unpaid-rewards", PHRASE(SESSIONS, n_unearned, n),
-				"paid nothing, because no validator earned a share. Check the reward rule, and whether any "
-				"items were decided during these sessions"));
+				"paid nothing, because every validator's reward was 0. Check the reward rule, and whether any items "
+				"were decided during these sessions"));
 	} else if (n_idle > 0) {
 		outside_add_note(outside,
 			NOTE("unpaid-rewards", PHRASE(SESSIONS, (size_t)n_idle, n),
-				"paid only for presence, because no contribution was judged during them. Their rewards say "
-				"nothing about the quality of the work, so check whether items were decided in that time"));
+				"had no accepted or rejected contribution, so validators were paid just for taking part. These "
+				"rewards say nothing about the quality of their work. Check whether items were decided in these "
+				"sessions"));
 	}
 }
 

@@ -60,8 +60,8 @@ static void note_open_disputes(
 		outside_add_note(outside,
 			NOTE_ON("charged overcharged disputes_upheld dispute_resolution_mean_s", "unpaid-items",
 				PHRASE("%u of %u disputes", n_open, own->n_dispute_records), "stayed open",
-				"too few validators had measured again by the end. The KPIs of charges and disputes miss their "
-				"outcomes. A dispute has no deadline, so lower `workload.quorum`, or run longer"));
+				"too few validators had measured the parcel again by the end. The KPIs of charges and disputes omit "
+				"these outcomes. A dispute has no deadline, so lower `workload.quorum`, or run longer"));
 	}
 }
 

@@ -83,15 +83,16 @@ static bool has_lost_class(const struct fl_nodes *training)
 static const char *advice_for(const struct fl_nodes *training, const char *usual)
 {
 	if (has_old_gradients(training) && training->shared->settings->optimiser != OPTIMISER_SGD) {
-		return "set `workload.optimiser: sgd`, or a much lower `workload.rate`, since its gradients were stale "
-			   "(`gradient_age_mean`)";
+		return "set `workload.optimiser: sgd`, or a much lower learning rate (`workload.rate`), since the gradients "
+			   "were stale (`gradient_age_mean`)";
 	}
 	if (has_old_gradients(training)) {
-		return "lower `workload.rate`, or raise `workload.stale_power` or `workload.quorum`, since its gradients were "
-			   "stale (`gradient_age_mean`)";
+		return "lower the learning rate (`workload.rate`), or raise `workload.stale_power` or `workload.quorum`, "
+			   "since the gradients were stale (`gradient_age_mean`)";
 	}
 	if (plugin_declares(&training->shared->aggregator, "clips to a radius")) {
-		return "check `workload.rate`, or raise `aggregator.tau`, which also clips the honest updates";
+		return "check the learning rate (`workload.rate`), or raise the clipping radius (`aggregator.tau`), since a "
+			   "small radius also shrinks honest updates";
 	}
 	return usual;
 }
@@ -101,14 +102,15 @@ static const char *advice_for(const struct fl_nodes *training, const char *usual
 static const char *advice_on_risen_loss(const struct fl_nodes *training, bool has_collapsed)
 {
 	if (has_lost_class(training) && has_collapsed) {
-		return "lower `workload.rate`, and try it with `aggregator: mean` too, since the nodes' data differ, and a robust "
-			   "aggregator may discard the gradients of whole classes";
+		return "lower the learning rate (`workload.rate`). Also try `aggregator: mean`, since the nodes' data "
+			   "differ, and a robust aggregator may discard the gradients of whole classes";
 	}
 	if (has_lost_class(training)) {
 		return "try `aggregator: mean`, since the nodes' data differ, and the aggregator may discard the gradients of "
 			   "whole classes";
 	}
-	return training->n_honest_stale > 0 ? "raise `workload.quorum`, or lower `workload.rate`" : "lower `workload.rate`";
+	return training->n_honest_stale > 0 ? "raise `workload.quorum`, or lower the learning rate (`workload.rate`)"
+										: "lower the learning rate (`workload.rate`)";
 }
 
 void constant_model_remark(struct outside *outside, const struct fl_nodes *training)
@@ -143,7 +145,7 @@ void constant_model_remark(struct outside *outside, const struct fl_nodes *train
 	if (data->n_classes > 0 && training->evaluation.accuracy < accuracy - ROUNDING) {
 		outside_add_note(outside,
 			NOTE_ON("accuracy", "below-constant", "is less accurate", "the commonest class",
-				advice_for(training, "raise `workload.rounds`, or change `workload.rate`")));
+				advice_for(training, "raise `workload.rounds`, or change the learning rate (`workload.rate`)")));
 	} else if (data->n_classes > 0 && has_old_gradients(training) &&
 		training->evaluation.accuracy < accuracy + NEAR_CONSTANT) {
 		/* A network that has collapsed to one class may have a lower loss than its random first weights. */

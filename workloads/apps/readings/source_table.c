@@ -358,7 +358,7 @@ static void choose_unit(struct source_reader *own, const struct table_column *tr
 	const struct heading_unit *label = reader->keys->unit == NULL ? NULL : unit_spelled(reader->keys->unit);
 	if (label != NULL && unit->unit != NULL && unit->unit->dimension != UNIT_OTHER && unit->odd == SIZE_MAX &&
 		(!units_agree(label, unit->unit) || unit_convert(1, label, unit->unit) != 1)) {
-		reader_note(reader, "the numbers are in %s, and `unit: %s` only labels them: correct or remove this key",
+		reader_note(reader, "the numbers are in %s, and `unit: %s` does not convert them: correct or remove it",
 			excerpt(unit->text).text, excerpt(reader->keys->unit).text);
 	}
 	/* Words that differ are labels, and an ending is only a guess. */

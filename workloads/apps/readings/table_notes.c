@@ -199,7 +199,7 @@ void reader_note_untrained_classes(struct table_reader *reader)
 		trained[class] = true;
 	}
 	if (n > 0) {
-		reader_note(reader, "the %zu training rows lack the class%s %s, which no model can then predict: %s",
+		reader_note(reader, "the %zu training rows lack the class%s %s, which a model therefore cannot learn: %s",
 			data->n_training, n == 1 ? "" : "es", reader_some_names(names, n).text,
 			data->timed ? "raise `training`" : "set `shuffle: on` if the table is sorted");
 	}
