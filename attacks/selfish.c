@@ -146,6 +146,6 @@ const char *attack_knows_sealed(const struct attack *attack)
 		return "the attack is not allowed, since a commitment hides the value of a report";
 	}
 	return attack->rewrite != NULL || attack->identities != NULL || attack->poison != NULL
-		? "the attacker knows the same"
+		? "the attacker knows just as much as without them"
 		: NULL;
 }

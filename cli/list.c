@@ -547,18 +547,10 @@ const struct command command_list = {
 	.summary = "list protocols, attacks, KPIs, keys and everything else, with parameters, units and defaults",
 	.usage = "[LIST | NAME]... [--json | --long | --schema]",
 	.example =
-		"  synod list protocols\n"
-		"  synod list keys kpis\n"
-		"  synod list equivocate\n"
-		"      every entry with this name, including KPIs, columns and keys\n"
-		"  synod list protocol.batch\n"
-		"      a parameter, by its name or its path in a scenario\n"
-		"  synod list mine.lua\n"
-		"      the parameters and messages of your script\n"
-		"  synod list facts\n"
-		"      the properties that plugins require or provide, which determine the plugins that can be combined\n"
-		"  synod list notes\n"
-		"      the warnings about runs and sweeps, with their codes\n"
-		"  synod list glossary\n"
-		"      all terms; `synod list closing` explains only the term `closing`\n",
+		"  synod list protocols\n  synod list keys kpis\n  synod list equivocate\n      every entry with this name, "
+		"including KPIs, columns and keys\n  synod list protocol.batch\n      a parameter, by its name or its path "
+		"in a scenario\n  synod list mine.lua\n      the parameters and messages of your script\n  synod list "
+		"facts\n      the properties that plugins require or provide, which determine whether plugins can be "
+		"combined\n  synod list notes\n      the warnings about runs and sweeps, with their codes\n  synod list "
+		"glossary\n      all terms; `synod list closing` explains only the term `closing`\n",
 };

@@ -117,6 +117,17 @@ static struct description describe(const struct registry *registry, const struct
 	return description;
 }
 
+/* Puts a condition in parentheses, so that it does not seem to apply to the whole line. */
+static void print_entry(const char *entry)
+{
+	const char *condition = strstr(entry, " if ");
+	if (condition == NULL) {
+		fputs(entry, stdout);
+	} else {
+		printf("%.*s (if `%s`)", (int)(condition - entry), entry, condition + strlen(" if "));
+	}
+}
+
 void list_facts_of(const struct registry *registry, const struct plugin *plugin, enum fact_lines which)
 {
 	struct description description = describe(registry, plugin);
@@ -133,7 +144,8 @@ void list_facts_of(const struct registry *registry, const struct plugin *plugin,
 			if (i == 0) {
 				printf("    %s: ", line->label);
 			}
-			printf("%s%s", line->all[i], i + 1 == line->n ? "\n" : ", ");
+			print_entry(line->all[i]);
+			fputs(i + 1 == line->n ? "\n" : ", ", stdout);
 		}
 	}
 	arena_finish(&description.arena);

@@ -140,18 +140,19 @@ static void print_params(const struct param *params, enum keys which, const stru
 		if ((params->flags & PARAM_AUTO) != 0 && params->auto_delays[0] > 0) {
 			char least[48];
 			format_bound(params, (double)params->auto_min_ns[0], least);
-			printf("; auto: %g one-way delays (99.9th percentile), at least %s", params->auto_delays[0], least);
+			printf("; `auto` %s %g times the one-way delay (its 99.9th percentile plus processing time) plus "
+				   "transmission time, but at least %s",
+				params->kind == PARAM_DURATION_RANGE ? "begins at" : "is", params->auto_delays[0], least);
 			if (params->kind == PARAM_DURATION_RANGE) {
 				format_bound(params, (double)params->auto_min_ns[1], least);
-				printf(", to %g delays, at least %s", params->auto_delays[1], least);
+				printf(", and ends likewise at %g times the delay, but at least %s", params->auto_delays[1], least);
 			}
-			printf("; plus processing and transmission time");
 		}
 		/* A single fault may also have a length, but no default. */
 		if (params->when != NULL && strcmp(params->name, "lasts") == 0) {
 			printf(" where %s, otherwise none", params->when);
 		} else if (params->when != NULL) {
-			printf("; only where %s", params->when);
+			printf("; used only if %s", params->when);
 		}
 		printf("\n");
 		if (params->own_default != NULL) {
@@ -221,7 +222,7 @@ static void print_plugin(
 		printf("    the attacker knows: %s\n", ((const struct attack *)plugin)->knows);
 		const char *sealed = attack_knows_sealed((const struct attack *)plugin);
 		if (sealed != NULL) {
-			printf("    with sealed reports: %s\n", sealed);
+			printf("    with sealed reports (commit-reveal): %s\n", sealed);
 		}
 	}
 	if (plugin->when != NULL) {

@@ -7,7 +7,8 @@
 static const struct option_spec options[] = {
 	{"--output", "-o", "ARCHIVE.zip", "the archive to write (default: FILE.zip next to FILE.h5)"},
 	{"--source", NULL, "PATH",
-		"the source code of a module that the result used: a C file, or a folder with C files (default: NAME.c, or else the folder NAME; repeat it for each module, in their order)"},
+		"the source code of a module that the result used: a C file, or a folder with C files (default for NAME.so: "
+		"NAME.c, or else the folder NAME). With several modules, give this option once for each, in the same order"},
 	{"--figures", NULL, "FOLDER",
 		"include the figures in this folder that `synod plot` has drawn from this result (repeatable)"},
 	{"--add", NULL, "FILE", "include another file, such as one that an external program needs (repeatable)"},

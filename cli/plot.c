@@ -20,15 +20,20 @@ static const struct option_spec options[] = {
 		"the numeric swept key on the x axis, for kinds such as line (default: the one with the most values)"},
 	{"--y", NULL, "KPI", "the same as --kpi"},
 	{"--where", "-w", "KEY=VALUE",
-		"use only runs with this value, or with a comparison such as 'KEY<=2'; several values of one key are alternatives (repeatable)"},
+		"use only runs with this value, or with a comparison such as 'KEY<=2'; if you give several values for one "
+		"key, any of them matches (repeatable)"},
 	{"--theory", NULL, NULL,
-		"add theoretical predictions (kinds box, violin, line and scaling; in severity: the number of "
-		"attackers that the aggregator tolerates)"},
+		"add theoretical predictions to the kinds `box`, `violin`, `line` and `scaling`; in `severity`, mark the "
+		"number of attackers that the aggregator tolerates"},
 	{"--log", NULL, "AXES",
-		"logarithmic axes: x, y, x,y or none (kinds line, pareto, scatter and limit; box, series and rounds: y; latency-cdf: x)"},
+		"logarithmic axes: x, y, x,y or none for the kinds `line`, `pareto`, `scatter` and `limit`. `box`, `series` "
+		"and `rounds` allow only y, and `latency-cdf` only x"},
 	{"--width", NULL, "WIDTH",
-		"the figure's width: a length such as 8 cm, 3.3 in or 229.5pt, column (8.5 cm) or page (17.5 cm); default: by content"},
-	{"--height", NULL, "LENGTH", "the height of the whole figure, such as 4.5 cm (default: by content)"},
+		"the figure's width: a length such as 8 cm, 3.3 in or 229.5pt, or the word `column` (8.5 cm) or `page` (17.5 "
+		"cm); by default, it depends on the content"},
+	{"--height", NULL, "LENGTH",
+		"the height of the whole figure, such as 4.5 cm (by default, it depends on the "
+		"content)"},
 	{"--xrange", NULL, "LOW:HIGH", "the part of the x axis to show, such as 0:500 or '0:500 ms' (with --kind)"},
 	{"--yrange", NULL, "LOW:HIGH", "the part of the y axis to show, as for --xrange"},
 	{"--mark", NULL, "AXIS=VALUE", "draw a dashed reference line, such as x=500 or 'y=500 ms' (with --kind)"},

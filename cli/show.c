@@ -20,7 +20,8 @@ static const struct option_spec options[] = {
 	{"--json", NULL, NULL, "print a table as JSON; undefined numbers are null, and `seed_text` has the seed as text"},
 	{"--table", NULL, "NAME", "the table to print (default: runs; `synod list tables` describes all)"},
 	{"--where", "-w", "KEY=VALUE",
-		"use only runs, or rows of --table, with this value, or with a comparison such as 'KEY<=2'; several values of one key are alternatives (repeatable)"},
+		"use only runs, or rows of --table, with this value, or with a comparison such as 'KEY<=2'; if you give "
+		"several values for one key, any of them matches (repeatable)"},
 	{"--scenario", NULL, NULL, "print the scenario of the result file"},
 	{"--transaction", NULL, "N", "print what happened to one transaction (needs record: [transactions])"},
 	{"--history", NULL, "FORMAT",

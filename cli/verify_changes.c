@@ -436,9 +436,9 @@ static void print_table_heading(const struct changes *changes)
 	if (!is_sweep(&changes->diff.sides[0])) {
 		puts("Each row describes the runs that both files have:");
 	} else if (changes->chance.n_tests > 0) {
-		puts("Each row describes only one point of the sweep, where the KPI's change is most significant:");
+		puts("Each row shows the one point of the sweep at which the KPI's change is most significant:");
 	} else {
-		puts("Each row describes only one point of the sweep, where the KPI's relative change is largest:");
+		puts("Each row shows the one point of the sweep at which the KPI's relative change is largest:");
 	}
 }
 

@@ -19,12 +19,13 @@
 
 static const struct option_spec options[] = {
 	{"--item", NULL, "N",
-		"index of the item or training round to explain, whether or not it was answered (default: the slowest)"},
+		"index of the item or training round to explain, even an unanswered one (default: the slowest)"},
 	{"--run", NULL, "R",
 		"index of the run, as in the result file's table (default: 0; with --worst and a result file, the run with the highest corruption rate)"},
 	{"--set", NULL, "KEY=VALUE", "set a key, such as stop.items=100 or attacks.0.count=2 (repeatable)"},
 	{"--worst", NULL, NULL,
-		"explain the decision with the largest error, preferring corrupted decisions; if there is no true value, the one farthest from the honest mean"},
+		"explain the decision with the largest error, preferring corrupted decisions; without true values, explain "
+		"the decision that is farthest from the mean of the honest reports"},
 	{0},
 };
 
@@ -81,7 +82,8 @@ static bool explain(
 	if (why->value.text != NULL) {
 		printf("\n%s", why->value.text);
 	} else if (why->value.has_values && why->latency.item < 0) {
-		printf("\n`--item N` also explains the value of an item, and `--worst` the one with the largest error\n");
+		printf("\n`--item N` also explains how an item's value was decided; `--worst` selects the item with the "
+			   "largest error\n");
 	}
 	return why->latency.found || requests->n > 0;
 }
@@ -149,7 +151,7 @@ static int answer(struct why *why, const struct scenario_file *file, long long r
 
 static void print_run(const struct scenario_file *file, long long run, long long n_runs, bool is_worst)
 {
-	printf("run %lld of %lld%s; `--run R` chooses another\n", run, n_runs,
+	printf("run %lld of %lld%s; choose another run with `--run R`\n", run, n_runs,
 		is_worst ? ", which has the highest `corruption_rate`" : "");
 	for (size_t key = 0; key < scenario_n_swept(file); key++) {
 		char *value = scenario_swept_yaml(file, (size_t)(run / scenario_point(file, 0)->replications), key);
@@ -196,9 +198,7 @@ const struct command command_why = {
 	COMMAND("why", 1, 1),
 	.summary = "explain an item's latency and decision, or why it was never answered",
 	.usage = "FILE.h5|SCENARIO [--item N | --worst] [--run R] [--set KEY=VALUE]...",
-	.example = "  synod why three-attacks --worst\n"
-			   "      the reports behind the decision with the largest error, and its cause\n"
-			   "  synod why crash.yaml --run 10\n"
-			   "      the slowest item of run 10, and the composition of the mean latency\n"
-			   "  synod why results/demo.h5 --run 3 --item 17\n",
+	.example = "  synod why three-attacks --worst\n      show the reports behind the decision with the largest "
+			   "error, and the cause of that error\n  synod why crash.yaml --run 10\n      explain the slowest item "
+			   "of run 10, and break down the mean latency\n  synod why results/demo.h5 --run 3 --item 17\n",
 };

@@ -443,7 +443,7 @@ static void print_bytes(const struct calibration *it, FILE *out)
 static void print_intervals(const struct calibration *it, struct tally lost, FILE *out)
 {
 	const struct law_fit *fit = &it->fits[it->law];
-	fprintf(out, "#\n#   %-12s %14s %14s %14s\n", "", "value", "95 % from", "to");
+	fprintf(out, "#\n#   %-12s %14s %14s %14s\n", "", "value", "95 % low", "high");
 	for (int i = 0; i < 2 && has_law(it) && law_values[fit->law][i].name != NULL; i++) {
 		const struct law_value *value = &law_values[fit->law][i];
 		const struct interval *found = &fit->values[i];

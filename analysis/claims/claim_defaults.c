@@ -34,7 +34,7 @@ static void name_defaults(struct claim *claim, const struct frame *frame, const 
 																			   : 0;
 		if (concerns && has_acted(claim, frame, key, least)) {
 			text_append(claim->numbers, sizeof(claim->numbers), "%s `%s`",
-				n_named++ == 0 ? " It may rest on the default" : " or", key);
+				n_named++ == 0 ? " This result may depend on the default" : " or", key);
 		}
 	}
 	if (n_named > 0) {

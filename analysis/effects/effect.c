@@ -319,7 +319,7 @@ static void print_kpis(const struct effect *effect)
 		fprintf(effect->out, "no effect: every KPI is identical in every pair\n");
 		return;
 	}
-	static const char *const headings[] = {"with", "without", "difference", "95 % from", "to"};
+	static const char *const headings[] = {"with", "without", "difference", "95 % low", "high"};
 	struct text_table table = {.plain = true};
 	text_table_column(&table, TEXT_NAME, "KPI");
 	for (size_t i = 0; i < sizeof(headings) / sizeof(headings[0]); i++) {
@@ -400,7 +400,7 @@ static void print_validators(const struct effect *effect)
 		all[i] = delayed_at(effect, i);
 	}
 	sort_stable(all, n, sizeof(*all), compare_delayed);
-	static const char *const headings[] = {"validator", "difference", "95 % from", "to"};
+	static const char *const headings[] = {"validator", "difference", "95 % low", "high"};
 	struct text_table table = {.plain = true};
 	for (size_t i = 0; i < sizeof(headings) / sizeof(headings[0]); i++) {
 		text_table_column(&table, i == 0 ? TEXT_NAME : TEXT_NUMBER, headings[i]);

@@ -237,7 +237,7 @@ static void print_column_notes(const struct stats_table *table)
 		fprintf(table->out,
 			"%s for pairs; %s for independent runs. Holm: p of the %s, adjusted for %zu comparison%s.%s\n",
 			table->data->binary ? "exact: McNemar's test"
-								: "t-test and ranks: paired t-test and Wilcoxon signed-rank test",
+								: "t-test and rank p: paired t-test and Wilcoxon signed-rank test",
 			table->data->binary ? "Fisher's" : "Welch's t-test and Mann-Whitney test",
 			table->data->binary ? "exact test" : "rank test", n, s, more);
 	} else if (table->data->binary) {
@@ -246,18 +246,22 @@ static void print_column_notes(const struct stats_table *table)
 			table->full && all->paired ? " r: rank-biserial correlation." : "");
 	} else if (all->paired) {
 		fprintf(table->out,
-			"t-test: p-value of the paired t-test. ranks: p-value of the Wilcoxon signed-rank test. Holm: the latter, adjusted for %zu comparison%s. d_z: effect size (mean difference / its standard deviation).%s%s\n",
+			"t-test: p-value of the paired t-test. rank p: p-value of the Wilcoxon signed-rank test. Holm: rank p, "
+			"adjusted for %zu comparison%s. d_z: effect size (mean difference / its standard deviation).%s%s\n",
 			n, s, table->full ? " r: rank-biserial correlation." : "", more);
 	} else {
 		fprintf(table->out,
-			"Welch: p-value of Welch's t-test; Holm: the same, adjusted for %zu comparison%s. ranks: p-value of the Mann-Whitney test; `of ranks`: the same, adjusted. g: Hedges' g, difference / standard deviation.%s%s\n",
+			"Welch: p-value of Welch's t-test; Holm: the same, adjusted for %zu comparison%s. rank p: p-value of the "
+			"Mann-Whitney test; rank Holm: the same, adjusted. g: Hedges' g, difference / standard deviation.%s%s\n",
 			n, s,
 			table->full ? " Tukey: adjusted for all pairs of a table, assumes equal variances. delta: Cliff's delta."
 						: "",
 			more);
 	}
 	if (table->any_doubt) {
-		fprintf(table->out, "*: the test assumes normal %s, which Shapiro-Wilk rejects (p < .05): use the rank test.\n",
+		fprintf(table->out,
+			"*: the t-test assumes normally distributed %s, but the Shapiro-Wilk test rejects this "
+			"(p < .05). Use the rank test.\n",
 			all->mixed        ? "values or differences"
 				: all->paired ? "differences"
 							  : "values");
@@ -339,7 +343,7 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 		print_part(&table, first, n);
 	}
 	if (!table.full && table.n_same > SAME_NAMED_MAX) {
-		fprintf(out, "\n%zu more settings have the same results as one above (--full lists them)\n",
+		fprintf(out, "\nFurther settings with the same results as a setting above: %zu (--full lists them)\n",
 			table.n_same - SAME_NAMED_MAX);
 	}
 	if (table.full || request->n_by == 2) { /* the request names both keys */

@@ -120,7 +120,7 @@ static void add_line(const struct kpi_data *data, const struct line *line, struc
 	grid_part_row(parts, data, line->part);
 	parts->cells[parts->n_cells - 1].names.heading = data->grouping.n_parts > 1 ? "" : NULL;
 	grid_number(parts, CELL_COUNT, NAMED("values", "values"), (double)line->n);
-	const char *headings[] = {members[0].name, "95 % from", "to", members[3].name, "R squared", NULL, NULL};
+	const char *headings[] = {members[0].name, "95 % low", "high", members[3].name, "R squared", NULL, NULL};
 	parts->blank = line->n < 3;
 	for (size_t i = 0; i < sizeof(members) / sizeof(*members); i++) {
 		grid_number(parts, CELL_NUMBER, NAMED(headings[i], members[i].name), members[i].value);

@@ -45,8 +45,8 @@ struct grid *grid_inner(struct grid *grid, const char *json_name)
 void grid_interval(struct grid *grid, const char *heading, const struct interval *interval)
 {
 	grid_number(grid, CELL_NUMBER, NAMED(heading, "mean"), interval->mean);
-	grid_number(grid, CELL_NUMBER, NAMED("95 % from", "low"), interval->low);
-	grid_number(grid, CELL_NUMBER, NAMED("to", "high"), interval->high);
+	grid_number(grid, CELL_NUMBER, NAMED("95 % low", "low"), interval->low);
+	grid_number(grid, CELL_NUMBER, NAMED("high", "high"), interval->high);
 }
 
 void grid_mean(struct grid *grid, const char *heading, const struct interval *interval, enum worst_case_kind worst)

@@ -140,7 +140,7 @@ static void print_latex(struct grid *grid, const char *title, FILE *out)
 	for (block.from = block.n_keys; block.from < table.n_columns; block.from = block.until) {
 		for (block.until = table.n_columns; block.until > block.from + 1; block.until--) {
 			const char *next = block.until < table.n_columns ? table.headings[block.until].text : "end";
-			if (fits(&block) && next[0] != '\0' && strcmp(next, "to") != 0) { /* these belong to the column before */
+			if (fits(&block) && next[0] != '\0' && strcmp(next, "high") != 0) { /* these belong to the column before */
 				break;
 			}
 		}

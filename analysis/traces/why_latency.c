@@ -105,7 +105,7 @@ static void print_steps(const struct latency_story *story, const struct trace_ru
 	const struct path *path = &story->kept;
 	printf("item %" PRIu32 "%s took %.6f ms, from %.6f to %.6f ms\n\n", path->item,
 		story->item < 0 ? ", the slowest," : "", ms(latency_ns(path)), ms(path->arrived_ns), ms(path->accepted_ns));
-	printf("  %14s %14s  %-12s %-12s %s\n", "from ms", "took ms", "where", "part", "what");
+	printf("  %14s %14s  %-12s %-12s %s\n", "start (ms)", "duration (ms)", "nodes", "category", "message or reason");
 	for (size_t i = 0; i < path->n_steps; i++) {
 		const struct path_step *step = &path->steps[i];
 		run_events_print(events, run, path->arrived_ns, step->from_ns);

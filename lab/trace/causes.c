@@ -28,17 +28,17 @@ const char *const path_words[PATH_PARTS] = {
 };
 
 const char *const path_help[PATH_PARTS] = {
-	[PATH_CLIENT] = "time until the workload or its client sent or repeated the request, with any `predictor.cost`",
+	[PATH_CLIENT] = "waiting for the workload or its client to send or retransmit the request, including any "
+					"`predictor.cost`",
 	[PATH_PROPAGATION] = "network delays of requests, proposals and replies",
 	[PATH_QUORUM] = "network delays of the last vote or certificate of each quorum",
 	[PATH_QUEUE] = "waiting for CPUs, network interfaces and connections, or delayed by a fault or attacker",
-	[PATH_BATCHING] =
-		"from the request's arrival at a leader until the leader's proposal, and the wait in a mempool's open batch",
-	[PATH_LEADER] = "from the request's arrival at a validator until this validator became leader",
+	[PATH_BATCHING] = "waiting at the leader to be proposed, or in a mempool for a batch to close",
+	[PATH_LEADER] = "waiting at a validator until that validator became the leader",
 	[PATH_TIMEOUT] = "waiting for a validator's timer",
-	[PATH_ORDER] = "waiting for earlier instances, the execution, or the workload",
+	[PATH_ORDER] = "waiting for earlier instances to finish, for execution, or for the workload to answer",
 	[PATH_STORAGE] = "a validator's own writes and computations",
-	[PATH_SCORING] = "scoring and aggregation of the closed item, with the wait for a core",
+	[PATH_SCORING] = "scoring and aggregating the item's reports, including the wait for a CPU core",
 };
 
 struct paths *paths_create(struct lab *lab, const struct path_listener *listener)

@@ -106,7 +106,7 @@ static void add_limit(struct rewriter *rewriter, const char *name)
 {
 	struct note_phrase *limits = &rewriter->variation->limits;
 	if (!words_have("kind fraction count nodes confidence", name) && !strstr(limits->text, PHRASE("`%s`", name))) {
-		text_append(limits->text, sizeof(limits->text), "%s`%s`", limits->text[0] != '\0' ? " or " : "", name);
+		text_append(limits->text, sizeof(limits->text), "%s`%s`", limits->text[0] != '\0' ? " and " : "", name);
 	}
 }
 
