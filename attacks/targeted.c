@@ -111,9 +111,10 @@ static const struct param params[] = {
 				"workload's unit"},
 	{PARAM(STRING, "target", struct attack_targeted, target), .flags = PARAM_NONE, .fallback = "none",
 		.when = "the workload offers classes or the workload offers statuses or the workload offers jobs",
-		.help = "class or status that the attackers send. The value `other` sends a wrong answer: the class after "
-				"the honest one, the opposite status, or a shared wrong result for a verified job. For statuses and "
-				"verified jobs, `other` is the default unless `factor`, `threshold` or `offset` is set"},
+		.help = "answer that the attackers send if predictions are classes or statuses (such as up or down). With "
+				"`other`, they send the class that follows the honest one in the list of classes, or the opposite "
+				"status. For a verified job (workload `jobs`), they then all send the same wrong result. For "
+				"statuses and jobs, `other` is the default unless `factor`, `threshold` or `offset` is set"},
 	PARAM_END,
 };
 

@@ -394,9 +394,9 @@ static const struct kpi kpis[] = {
 	{KPI(VALUE, "change_mean", "mean change of a decision", change_mean), .since = RELEASE(0, 9),
 		.unit = UNIT_OF_VALUES, .traits = KPI_OF_SYSTEM, .view = VIEW_CLIENTS,
 		.shown = {.heading = "changed by", .decimals = 4, .not_zero = true},
-		.help = "mean amount by which decisions changed after they were accepted, compared with their final values "
-				"as in `changed_rate`. An unchanged decision contributes 0, and a lost one is left out. Only for "
-				"numeric predictions; a vector is reduced to the mean of its components"},
+		.help = "mean distance between the decision that a client accepted and the item's final decision (see "
+				"`changed_rate`). Unchanged decisions count as 0, and items whose decision was later lost are left "
+				"out. It is measured only for numeric predictions, and uses the mean of the components for a vector"},
 	{0},
 };
 

@@ -177,8 +177,9 @@ const struct kpi_table gasper_kpis[] = {
 			{KPI(SHARE, "vote_participation", "participation", participation), .traits = KPI_OF_SYSTEM,
 				.view = VIEW_RUN, .more_is_better = true,
 				.shown = {.heading = "votes", .decimals = 4, .not_zero = true},
-				.help = "participation rate of attestations: the fraction that the longest chain counts towards its "
-						"checkpoints, out of those due before its last block. Only with Gasper's parameter `keys`"},
+				.help = "fraction of the expected votes (attestations) that the longest chain includes and counts "
+						"towards its checkpoints. A vote is expected if it was due before the chain's last block. "
+						"Measured only if `protocol.keys` is set in `gasper`"},
 			{KPI(TIME, "block_delay_p50_s", "median delay of blocks", block_delay_p50),
 				.help =
 					"median propagation delay of a block, from its publication until another node has it. Only with "

@@ -57,8 +57,9 @@ static const struct param params[] = {
 				"way. With `instance`, each instance is disturbed separately. With `message`, each message to each "
 				"receiver is disturbed independently"},
 	{PARAM(INT, "variant", struct fault_chaos, variant), RANGE(0, 1e9), .fallback = "0",
-		.help = "additional seed for the adversary: another value gives different random disturbances for the same "
-				"scenario seed. Values in the same block of 1000, such as 0 to 999, favour the same types of message"},
+		.help = "additional random seed for this fault. Change it to get different disturbances without changing the "
+				"scenario's `seed`. The fault disturbs some types of message more often than others, and these types "
+				"stay the same within each block of 1000 values, such as 0 to 999"},
 	FAULT_WINDOW(struct fault_chaos),
 	PARAM_END,
 };

@@ -46,8 +46,8 @@ static void centered_clipping_aggregate(
 
 static const struct param clipping_params[] = {
 	AGGREGATOR_PARAMS("before = nnm|arc",
-		"assumed number of attackers, which must be less than half of the predictions. It is used only if "
-		"`before` includes nnm or arc"),
+		"assumed number of attackers, which must be less than half of the predictions. The aggregator itself ignores "
+		"it, but the pre-aggregation steps `nnm` and `arc` use it (see `before`)"),
 	{PARAM(REAL, "tau", struct clipping_settings, tau), .flags = PARAM_IN_LEGEND | PARAM_EXCLUDE_MIN, .max = 1e300,
 		.fallback = "1", .facts = "clips to a radius",
 		.help = "clipping radius, in the predictions' unit. A prediction that is farther from the current estimate "

@@ -36,8 +36,8 @@ static void aggregate_rows(
 
 static const struct param params[] = {
 	AGGREGATOR_PARAMS("before = nnm|arc",
-		"assumed number of attackers, which must be less than half of the predictions. It is used only if "
-		"`before` includes nnm or arc"),
+		"assumed number of attackers, which must be less than half of the predictions. The aggregator itself ignores "
+		"it, but the pre-aggregation steps `nnm` and `arc` use it (see `before`)"),
 	{PARAM(REAL, "tau", struct clipped_gossip, tau), .flags = PARAM_IN_LEGEND | PARAM_EXCLUDE_MIN, .max = 1e300,
 		.fallback = "1", .facts = "clips to a radius",
 		.help = "clipping radius, in the predictions' unit: a peer's value that is farther from the validator's own "

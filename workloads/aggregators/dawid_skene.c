@@ -240,8 +240,8 @@ static void aggregate_rows(
 
 static const struct param params[] = {
 	AGGREGATOR_PARAMS("before = nnm|arc",
-		"assumed number of attackers, which must be less than half of the predictions. It is used only if "
-		"`before` includes nnm or arc"),
+		"assumed number of attackers, which must be less than half of the predictions. The aggregator itself ignores "
+		"it, but the pre-aggregation steps `nnm` and `arc` use it (see `before`)"),
 	{PARAM(INT, "passes", struct dawid_skene_settings, passes), RANGE(0, 10000), .fallback = "100",
 		.help = "maximum number of EM iterations; 0 gives the plain majority vote"},
 	PARAM_END,

@@ -359,8 +359,8 @@ static void geometric_median_aggregate(
 
 static const struct param params[] = {
 	AGGREGATOR_PARAMS("before = nnm|arc",
-		"assumed number of attackers, which must be less than half of the predictions. It is used only if "
-		"`before` includes nnm or arc"),
+		"assumed number of attackers, which must be less than half of the predictions. The aggregator itself ignores "
+		"it, but the pre-aggregation steps `nnm` and `arc` use it (see `before`)"),
 	{PARAM(INT, "iterations", struct geometric_settings, iterations), .flags = PARAM_NONE, RANGE(1, 1000000),
 		.fallback = "none",
 		.help = "number of smoothed Weiszfeld iterations that approximate the median, starting from the origin (RFA, "

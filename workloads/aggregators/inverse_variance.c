@@ -48,8 +48,8 @@ static void inverse_variance_rows(
 
 static const struct param params[] = {
 	AGGREGATOR_PARAMS("before = nnm|arc",
-		"assumed number of attackers, which must be less than half of the predictions. It is used only if "
-		"`before` includes nnm or arc"),
+		"assumed number of attackers, which must be less than half of the predictions. The aggregator itself ignores "
+		"it, but the pre-aggregation steps `nnm` and `arc` use it (see `before`)"),
 	{PARAM(REAL, "cap", struct inverse_variance_settings, cap), RANGE(1, 1e300), .fallback = "4",
 		.help = "upper limit of a weight, as a multiple of the median weight. It limits the influence of attackers "
 				"that claim to be very precise"},

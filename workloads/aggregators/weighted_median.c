@@ -63,8 +63,8 @@ bool aggregator_finish_by_sender(void *settings, const struct shape *shape, cons
 
 static const struct param params[] = {
 	AGGREGATOR_PARAMS("before = nnm|arc",
-		"assumed number of attackers, which must be less than half of the predictions. It is used only if "
-		"`before` includes nnm or arc"),
+		"assumed number of attackers, which must be less than half of the predictions. The aggregator itself ignores "
+		"it, but the pre-aggregation steps `nnm` and `arc` use it (see `before`)"),
 	PARAM_END,
 };
 

@@ -500,9 +500,10 @@ static const struct param params[] = {
 		.when = "compression = top-k", .help = "fraction of a gradient's values that top-k compression keeps"},
 	{PARAM(DURATION, "compute", struct fltrain, compute_ns), .max = 1e18, .fallback = "0 s",
 		.each = offsetof(struct fltrain, computes), .below = "patience * epoch",
-		.help = "time that a node needs to compute a gradient. A node starts as soon as it is idle and has a newer "
-				"model, and always finishes a gradient that it has started. With `staleness: 0` and the same time "
-				"for all nodes, a node also recomputes its gradient if a round reached its quorum without it"},
+		.help = "time that a node needs to compute a gradient. A node begins its next gradient as soon as it has "
+				"finished the previous one and has received a newer model. If `staleness` is 0 and all nodes need "
+				"the same time, a node also computes a new gradient when a round has reached its quorum without that "
+				"node's gradient"},
 	{PARAM(CHOICE, "server", struct fltrain, server), .choices = "replicated|plain", .fallback = "replicated",
 		.facts = "needs a single server if server = plain",
 		.help = "how gradients and models are transferred. replicated: each validator downloads all gradients from "
