@@ -22,10 +22,10 @@ TEST(the_size_of_an_attack_is_relative_to_the_attackers_own_prediction)
 TEST(a_jump_that_the_training_sees_is_named)
 {
 	write_file("t.yaml", "validators: 4\nprotocol: none\nworkload: dimweight\npredictor: {kind: ridge, drift: jump}\n");
-	expect("$SYNOD check t.yaml", 0, "learn the shift");
+	expect("$SYNOD check t.yaml", 0, "the training data are shifted too");
 	expect(
-		"$SYNOD check t.yaml --set 'predictor.drift={kind: jump, from: 0 s}' 2>&1 | grep 'learn the shift'", 1, NULL);
-	expect("$SYNOD check t.yaml --set predictor.drift=linear 2>&1 | grep 'learn the shift'", 1, NULL);
+		"$SYNOD check t.yaml --set 'predictor.drift={kind: jump, from: 0 s}' 2>&1 | grep 'are shifted too'", 1, NULL);
+	expect("$SYNOD check t.yaml --set predictor.drift=linear 2>&1 | grep 'are shifted too'", 1, NULL);
 }
 
 #define SEVEN \

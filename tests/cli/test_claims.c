@@ -56,7 +56,7 @@ TEST(a_claim_says_what_it_compares)
 	expect(LATER("that: items > 3"), 0, "agree by chance");
 	expect(LATER("that: completed >= 100 %"), 0, "add `in: every run`");
 	expect(LATER("that: completed > 20 %, where: case=p"), 0, "supported: x");
-	expect(LATER("that: completed > 40 %, where: case=p"), 0, "misses by 10.8"); /* 0.025^(1/3) is 29.2 % */
+	expect(LATER("that: completed > 40 %, where: case=p"), 0, "falls short by 10.8"); /* 0.025^(1/3) is 29.2 % */
 	expect("$SYNOD verify z.h5 -q --require-claims", 1, "reproduced");
 	expect("$SYNOD pack z.h5 -o z.zip && $SYNOD verify z.zip -q --require-claims", 1, "--require-claims: a claim");
 }

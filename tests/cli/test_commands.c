@@ -239,7 +239,7 @@ TEST(runs_alike_on_any_number_of_threads)
 TEST(survives_numerical_errors)
 {
 	write_file("huge.csv", "g,x\na,1e300\na,2e300\na,4e300\nb,-1e300\nb,3e307\nb,6e300\n");
-	expect("$SYNOD stats huge.csv --kpi x --by g", 0, "b - a  6       1e+307          -   -      - ");
+	expect("$SYNOD stats huge.csv --kpi x --by g", 0, "b - a  6       1e+307         -     -      - ");
 	/* 1 and 1.0 are one group. */
 	expect("printf 'g;t\n1;1,5\n1.0;2,5\n2;N/A\n2;3\n2;4\n' | $SYNOD stats - --kpi T --by G", 0, "\n2 - 1  4   1.5");
 	expect("printf 'g\tt\n1,250\t1\n2\t3\n' | $SYNOD stats - --kpi t --by g", 2,
@@ -663,7 +663,7 @@ TEST(lists_what_there_is)
 	expect("$SYNOD list network.transport.batch", 2, "there is no list or entry");
 	expect("$SYNOD list stop", 0, "  stop.memory ");
 	expect("$SYNOD list mac", 0, "  node.mac ");
-	expect("$SYNOD list raft", 0, "default 0.9; only where reads = lease\n");
+	expect("$SYNOD list raft", 0, "default 0.9; used only if reads = lease\n");
 	expect("$SYNOD list sybil", 0, "    only where workload.identities = open\n");
 	expect("$SYNOD list tables", 0, "\npredictions: one row per prediction; record: [predictions]\n\n  run ");
 	expect("$SYNOD list importance", 0, "; record: [models]\n\n  run ");

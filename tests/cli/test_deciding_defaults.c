@@ -356,7 +356,7 @@ TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 	only_first_says("", "--set workload.rate_others=on", "the default `workload.rate_others`");
 	only_first_says("--set 'sweep={attacks.0.kind: [self-rate, re-rate]}'",
 		"--set attacks.0.kind=re-rate --set attacks.0.count=0", "`workload.rate_once`");
-	only_first_says("--set attacks.0.kind=whitewash", "--set attacks.0.kind=lazy", "is protected against it");
+	only_first_says("--set attacks.0.kind=whitewash", "--set attacks.0.kind=lazy", "is protected against the attack");
 	write_file("s.yaml",
 		"validators: 10\nprotocol: raft\nworkload: {kind: readings, data: {kind: walk, noise: 0.5}}\naggregator: mean\n"
 		"attacks: [{kind: targeted, count: 3, offset: 2}]\nstop: {items: 40}\nscorer: reputation\n");
@@ -371,8 +371,8 @@ TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 	only_first_says("", "--set faults.0.probability=0", "the default `faults.0.among`");
 	only_first_says("", "--set network.loss=0.1", "the default `faults.0.among`");
 	only_first_says("", "--set workload=dimweight", "the default `faults.0.among`");
-	only_first_says("", "--set protocol.retransmit=50ms", "`protocol.retransmit` (auto)");
-	only_first_says("", "--set 'faults=[{kind: crash, nodes: [0], from: 0.1 s}]'", "`protocol.retransmit` (auto)");
+	only_first_says("", "--set protocol.retransmit=50ms", "the timer `protocol.retransmit`");
+	only_first_says("", "--set 'faults=[{kind: crash, nodes: [0], from: 0.1 s}]'", "the timer `protocol.retransmit`");
 }
 
 TEST(a_choice_that_decides_a_comparison_is_named)
@@ -412,7 +412,7 @@ TEST(defaults_that_shape_the_effect_of_a_swept_key_are_named)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: {kind: requests, clients: 2000}\nnode: {receive: 200 us}\nstop: {time: 2 s}\n");
 	only_first_says("", "--set protocol.window=8", "many small batches");
-	only_first_says("--set 'faults=[{kind: slow-node, nodes: [3], factor: 900}]'", "", "quorums form without it");
+	only_first_says("--set 'faults=[{kind: slow-node, nodes: [3], factor: 900}]'", "", "form a quorum without it");
 }
 
 TEST(merged_shards_have_the_notes_of_the_whole_sweep)
@@ -438,30 +438,30 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 {
 	write_file("s.yaml", waiting);
 	expect("$SYNOD run s.yaml -q --require-claims -o s.h5 --force >said && grep -A1 '^supported: Cheap' said", 0,
-		"It may rest on the default `workload.deadline`.");
-	expect("grep -c 'may rest' said", 0, "1");
-	expect("$SYNOD show s.h5 --claims | grep -c 'may rest'", 0, "1");
-	expect("$SYNOD show s.h5 --summary | grep -c 'may rest'", 0, "1");
+		"This result may depend on the default `workload.deadline`.");
+	expect("grep -c 'This result may depend' said", 0, "1");
+	expect("$SYNOD show s.h5 --claims | grep -c 'This result may depend'", 0, "1");
+	expect("$SYNOD show s.h5 --summary | grep -c 'This result may depend'", 0, "1");
 }
 
 /* With 3 attackers of 13, z is the normal quantile of 6/10. */
 TEST(the_legend_has_the_unstated_quorum_and_strengths)
 {
 	static const char line[] =
-		"\ndefaults that may affect the results: `aggregator` median; `workload.quorum` 9 of 13; alie `z` 0.253; `workload.tolerance` 0.1; `workload.volumetric` on (a formula replaces the model for light parcels); `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load); pgd `epsilon` 0.1; targeted `factor` 1.5; targeted `threshold` 1\n";
+		"\ndefaults that may affect the results: `aggregator` median; `workload.quorum` 9 of 13; `attacks.0.z` (alie) 0.253; `workload.tolerance` 0.1; `workload.volumetric` on (a formula replaces the model for light parcels); `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load); `attacks.0.epsilon` (pgd) 0.1; `attacks.0.factor` (targeted) 1.5; `attacks.0.threshold` (targeted) 1\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
 	expect("$SYNOD run s.yaml -q --long -o s.h5 --force", 0, line);
 	expect("$SYNOD show s.h5 --summary --long", 0, line);
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
-		"By default: aggregator median; workload.quorum 9 of 13; alie z 0.253; workload.tolerance 0.1; workload.volumetric on (a formula replaces the model for light parcels); protocol.batch\\_delay 0 s; protocol.window auto (batches grow with the load).");
+		"By default: aggregator median; workload.quorum 9 of 13; attacks.0.z (alie) 0.253; workload.tolerance 0.1; workload.volumetric on (a formula replaces the model for light parcels); protocol.batch\\_delay 0 s; protocol.window auto (batches grow with the load).");
 	expect("$SYNOD run s.yaml -q --long --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
 		"\ndefaults that may affect the results: `aggregator` median; `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...; `workload.tolerance` 0.1; `workload.volumetric` on (a formula replaces the model for light parcels); `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load)\n");
 	only_first_says("",
 		"--set aggregator=median --set workload.quorum=9 --set workload.tolerance=0.1 --set workload.volumetric=on --set protocol.batch_delay=0s --set protocol.window=9 --set 'sweep={attacks.0.z: [0, 1]}'",
 		"defaults that may affect the results:");
-	only_first_says("", "--set attacks.0.kind=targeted --set attacks.0.offset=1", "`factor`");
+	only_first_says("", "--set attacks.0.kind=targeted --set attacks.0.offset=1", "`attacks.0.factor`");
 }
 
 TEST(the_legend_has_the_window_and_after_faults_the_timeout_of_clients)
@@ -491,7 +491,7 @@ TEST(the_legend_has_only_an_aggregator_and_a_threshold_that_act)
 	only_first_says("", "--set 'protocol={kind: approximate, rounds: 2}'", "`aggregator` median");
 	only_first_says("", "--set workload.validation=tolerance --set protocol.batch=1", "`aggregator` median");
 	only_first_says("", "--set workload=requests --set 'attacks=[]'", "`aggregator`");
-	only_first_says("", "--set workload=readings", "targeted `threshold`");
+	only_first_says("", "--set workload=readings", "`attacks.0.threshold`");
 }
 
 TEST(the_legend_has_the_batching_the_tolerated_error_and_the_clients_region)
@@ -514,8 +514,8 @@ TEST(the_legend_has_the_automatic_delay_of_a_slow_leader)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: {kind: pbft, view_timeout: 1 s}\nnetwork: {latency: 10.01 ms}\nworkload: requests\n"
 		"stop: {items: 2}\nattacks: [{kind: slow-primary, nodes: [0]}]\n");
-	only_first_says(
-		"", "--set attacks.0.delay=960ms", "defaults that may affect the results: slow-primary `delay` 960 ms");
+	only_first_says("", "--set attacks.0.delay=960ms",
+		"defaults that may affect the results: `attacks.0.delay` (slow-primary) 960 ms");
 }
 
 TEST(effect_tries_a_quorum_of_all)

@@ -290,8 +290,8 @@ TEST(errors_of_coordinates_do_not_cancel)
 		"validators: 4\nprotocol: raft\naggregator: mean\nstop: {items: 9}\nworkload: {kind: vector, dims: 3, noise: 0.001, quorum: n}\nattacks: [{kind: lua, file: l.lua, count: 1}]\n");
 	expect_mean("row_mae", "", (15 + 0 + 15) / 3., .01);
 	expect_note("", "row MAE", true);
-	expect_note("", "judges each coordinate", true);
-	expect_note("--set aggregator=median", "judges each coordinate", false);
+	expect_note("", "measures each coordinate", true);
+	expect_note("--set aggregator=median", "measures each coordinate", false);
 }
 
 TEST(a_plain_server_shows_its_models_and_names_ignored_keys)
@@ -311,7 +311,7 @@ TEST(faulty_follows_the_attackers)
 		"attacks: [{kind: targeted, count: 4, offset: 10}]\n");
 	expect_mean("mae", "", 2 * 10 / 5., 1e-9);
 	expect_note("", "faulty: attackers", true);
-	expect_note("--set attacks.0.count=5", "half or more come from attackers", true);
+	expect_note("--set attacks.0.count=5", "but at least half do", true);
 	expect_note("--set attacks.0.count=2", "faulty: attackers", false);
 	expect_mean("mae", "--set aggregator.faulty=attackers", 0, 1e-9);
 	expect(

@@ -62,7 +62,7 @@ TEST(scripts_declare_facts)
 	write_file("a.lua", "parameter('k', 1)\ndeclare('needs numbers if k > 1', 'depends on chance')\n" FIRST);
 	check(CLASSES "aggregator: a.lua", 0, NULL);
 	check(CLASSES "aggregator: {kind: a.lua, k: 2}", 1, "with k > 1 needs numbers, but `readings` has classes");
-	expect("$SYNOD list a.lua", 0, "numbers if k > 1");
+	expect("$SYNOD list a.lua", 0, "numbers (if `k > 1`)");
 	write_file("a.lua", "declare('needs luck')\n" FIRST);
 	check(CLASSES "aggregator: a.lua", 1, "a.lua:1: `needs luck` is no known fact");
 	write_file("a.lua", "function aggregate(p) declare('needs numbers') return p[1] end\n");
@@ -75,7 +75,7 @@ TEST(scripts_declare_facts)
 TEST(keys_have_an_effect_if_a_part_reads_them)
 {
 	check("stop: {items: 9}\nworkload: readings\nattacks: [{kind: targeted, count: 1, confidence: 100}]", 0,
-		"it is ignored unless a part reads confidence (scorer: ");
+		"it is used only if a part reads confidence (parts that do: scorer ");
 	expect("$SYNOD check s.yaml --set aggregator=pyth 2>&1 | grep note:", 1, NULL);
 }
 
@@ -128,10 +128,10 @@ TEST(check_prints_the_quorum_that_runs)
 	check("workload: {kind: fltrain, quorum_share: 0.5}", 0, "quorum: auto  # if all validators are members: 2");
 	expect("$SYNOD check s.yaml -q 2>&1 | grep note:", 1, NULL);
 	expect("$SYNOD check s.yaml --set workload.quorum=3", 0, "quorum_share: 0.5");
-	expect("$SYNOD check s.yaml --set workload.quorum=3 2>&1", 0, "quorum_share has no effect here");
+	expect("$SYNOD check s.yaml --set workload.quorum=3 2>&1", 0, "quorum_share` has no effect here");
 	expect("$SYNOD check s.yaml --set 'sweep={workload.quorum: [auto, 2]}'", 0, NULL);
 	check("workload: {kind: fltrain, quorum: 4, sessions: 2, plan: {members: [[0, 1, 2, 3], [0, 1, 2]]}}", 0, NULL);
-	expect("$SYNOD check s.yaml 2>&1", 0, "workload.quorum is 4, but session 1 waits for only 3");
+	expect("$SYNOD check s.yaml 2>&1", 0, "`workload.quorum` is 4, but session 1 waits for only 3");
 	expect("$SYNOD check s.yaml --set workload.quorum=n 2>&1 | grep note:", 1, NULL);
 	check("workload: readings\naggregator: weighted-median", 0, "auto  # more than two thirds of the stake");
 }
@@ -141,7 +141,7 @@ TEST(check_gives_its_findings_as_data)
 	check("workload: {kind: vector, qorum: 3}", 1, NULL);
 	expect("$SYNOD check s.yaml --json 2>/dev/null", 1, "\"code\": \"unknown_key\", \"key\": \"workload.qorum\"");
 	check("title: '01'\nworkload: vector\nstakes: [1, 2, 3, 4.5]\nsweep: {network.loss: [0, 0.1]}", 0, NULL);
-	expect("$SYNOD check s.yaml --json >s.json 2>/dev/null; cat s.json", 0, "\"text\": \"stakes has no effect here");
+	expect("$SYNOD check s.yaml --json >s.json 2>/dev/null; cat s.json", 0, "\"text\": \"`stakes` has no effect here");
 	expect("grep '\"errors\": \\[\\].*\"swept\": \\[\"network.loss\"\\].*\"title\": \"01\".*\"quorum\": 3,' s.json", 0,
 		NULL);
 	expect(

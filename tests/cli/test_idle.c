@@ -73,7 +73,7 @@ TEST(faults)
 	only_first_is_idle("faults: [{kind: corrupt, probability: @}]", "1e-9", "0.05", "(corrupt) had no effect");
 	only_first_is_idle("faults: [{kind: duplicate, probability: @}]", "1e-9", "0.5", "(duplicate) had no effect");
 	only_first_is_idle("faults: [{kind: partition, groups: [@]}]", "[0, 1, 2, 3]", "[3]", "from one group to another");
-	only_first_is_idle("faults: [{kind: crash, nodes: [1], every: @}]", "1000 h", "10 ms", "no crash was drawn");
+	only_first_is_idle("faults: [{kind: crash, nodes: [1], every: @}]", "1000 h", "10 ms", "no random crash occurred");
 	only_first_is_idle("protocol: @\nfaults: [{kind: skew, nodes: [1], drift: 1000}]", "none\nworkload: requests",
 		"raft", "set no timer and read no clock");
 	only_first_is_idle("protocol: raft\nfaults: [{kind: disk, nodes: [1], wipe: on}@]", "",
@@ -203,9 +203,9 @@ static void only_first_is_noted(const char *format, const char *noted, const cha
 TEST(alie_without_a_shift_is_no_attack)
 {
 	only_first_is_noted(
-		"validators: @\nworkload: fltrain\nattacks: [{kind: alie, count: 2}]", "8", "9", "about the honest mean");
-	only_first_is_noted(
-		"validators: 7\nworkload: fltrain\nattacks: [{kind: alie, count: 1@}]", "", ", z: 1", "about the honest mean");
+		"validators: @\nworkload: fltrain\nattacks: [{kind: alie, count: 2}]", "8", "9", "close to the honest mean");
+	only_first_is_noted("validators: 7\nworkload: fltrain\nattacks: [{kind: alie, count: 1@}]", "", ", z: 1",
+		"close to the honest mean");
 }
 
 TEST(parts_that_mislead_in_training)
@@ -259,7 +259,7 @@ TEST(deadlines_and_networks_that_mislead_in_training)
 {
 	write_file("s.yaml",
 		"validators: 1\nprotocol: central\nnetwork: {latency: 30 ms}\nworkload: {kind: fltrain, server: plain, population: 20, rounds: 3, patience: 2, answers: {dropout: 0.3, time: 3 s}}\n");
-	only_first_says("run", "workload.patience=40", "deadline comes up to");
+	only_first_says("run", "workload.patience=40", "as much as one tick early");
 	only_first_says("run", "workload.quorum_share=0.8", "a client drops out");
 	only_first_says("check", "workload.population=none", "does not delay");
 	write_file("s.yaml",
@@ -295,7 +295,7 @@ TEST(errors_that_cancel_within_a_vector)
 {
 	write_file("v.csv", "truth,a,b,c,d\n5,5,5,5,21\n5,5,5,5,-3\n5,5,5,5,-3\n");
 	only_first_is_idle("workload: {kind: readings, data: v.csv, quorum: n, vector: 3, max_error: @}\naggregator: mean",
-		"3", "5", "`row_mae`, which judges each row");
+		"3", "5", "`row_mae`, which measures each row");
 	expect("grep row_mae out | grep note", 1, NULL);
 }
 

@@ -80,7 +80,7 @@ TEST(without_the_formula_the_model_makes_every_prediction)
 		"t.yaml", EXACT "predictor: {kind: linear, drift: {kind: jump, feature: ln_density, size: -9, from: 1 ns}}\n");
 	prints(KPI_OF("corruption_rate", "") BETWEEN(0.998, 1.1), "1");
 	prints(KPI_OF("corruption_rate", "--set workload.volumetric=on") BETWEEN(0.2, 0.3), "1");
-	expect("$SYNOD check t.yaml --set predictor.drift.from=0s", 0, "has no effect on them");
+	expect("$SYNOD check t.yaml --set predictor.drift.from=0s", 0, "has no effect on the models");
 }
 
 /* By the normal distribution, a factor exp(0.2 N) lies outside [0.9, 1.1] with the probability 0.616. */
@@ -103,7 +103,7 @@ TEST(the_legend_names_the_assumptions_of_parcels)
 	expect("$SYNOD run t.yaml --set workload.volumetric=on 2>&1 | grep volumetric", 1, NULL);
 	expect("$SYNOD run t.yaml", 0, "`workload.volumetric`");
 	expect("$SYNOD run t.yaml --set 'attacks=[{kind: label-flip, count: 1}]' --set aggregator=inverse-variance 2>&1 | "
-		   "tr '\\n' ' ' | grep '`confidence`.*`workload.volumetric`'",
+		   "tr '\\n' ' ' | grep 'attacks.0.confidence.*`workload.volumetric`'",
 		0, NULL);
 	expect(
 		"(echo length,width,height,weight; seq 40 | awk '{ print $1 + 9 \",\" $1 % 7 + 9 \",\" $1 % 5 + 9 \",\" $1 % 3 + 1 }') >p.csv; "

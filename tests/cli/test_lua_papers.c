@@ -110,7 +110,7 @@ TEST(a_note_tells_of_answers_that_only_attackers_have)
 		"function message.entry(from, instance, tx) commit(instance, tx) end\n"
 		"local hides = parameter('hides', true, '')\nlie(function(to) return to == self or not hides end)\n");
 #define LIAR "--set 'attacks=[{kind: own-lie, nodes: [0]}]'"
-	expect(RUN("hasty.lua") LIAR, 0, "only attackers have executed");
+	expect(RUN("hasty.lua") LIAR, 0, "only attackers had executed");
 	expect(RUN("{kind: hasty.lua, hides: off}") LIAR " 2>&1 | grep -c 'only attackers'", 1, "0\n");
 }
 

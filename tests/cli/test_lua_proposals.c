@@ -49,10 +49,11 @@ TEST(lists_are_matched_by_transaction)
 
 TEST(missing_and_wrong_proposals_get_notes)
 {
-	expect(RUN "--set protocol.reports=none", 0, "has not called `propose`, so synod does not know the proposers");
+	expect(RUN "--set protocol.reports=none", 0,
+		"has not called `propose`, so synod does not know which validator proposed");
 	expect(RUN "--set protocol.reports=none --set replies=all | grep -c propose", 1, "0\n");
 	expect(RUN "--set protocol.reports=guess --set 'stop={time: 1 s}'", 0,
-		"other transactions than those that the script passed to `propose`");
+		"differ from those that the script passed to `propose`");
 	expect(RUN "--set protocol.reports=order --set 'stop={time: 1 s}' | grep -c propose", 1, "0\n");
 }
 

@@ -63,9 +63,9 @@ TEST(notes_speeds_that_the_machines_do_not_change)
 		1, "0\n");
 	expect(CHECK
 		"--set voters=n --set node.like.count=2 --set 'workload={kind: fltrain, data: synthetic, compute: 1 s}'",
-		0, "workload.compute is the same on all machines");
+		0, "`workload.compute` is the same on all machines");
 	expect(CHECK "--set 'node.like=[board, board, board, board, board, {kind: board, slowdown: 2}]'", 0,
-		"node.like.5.slowdown has no effect here");
+		"`node.like.5.slowdown` has no effect here");
 }
 
 TEST(large_signatures_get_a_caution_if_they_are_aggregated)
@@ -100,7 +100,7 @@ TEST(a_board_whose_reports_come_in_time_is_no_limit)
 	write_file("all.yaml",
 		"validators: 4\nprotocol: pbft\nnode: {like: {first: server, count: 3, others: board}}\nstop: {items: 500}\n"
 		"workload: {kind: readings, data: {kind: walk, noise: 2, every: 0.5 ms}, quorum: n}\n");
-	expect("$SYNOD run all.yaml" ONE_LINE, 0, "validator 3 is the busiest, but the quorums form without it");
+	expect("$SYNOD run all.yaml" ONE_LINE, 0, "validator 3 is the busiest, but it does not limit the throughput");
 	expect("$SYNOD why all.yaml | grep -c 'limits the'", 1, "0\n");
 	expect("$SYNOD why all.yaml --set 'node.sign=[0s, 0s, 0s, 5ms]'", 0, "validator 3, a board that votes, limits");
 }
@@ -113,7 +113,7 @@ TEST(a_board_that_no_quorum_needs_is_no_limit)
 		"network: {latency: 2 ms}\nworkload: {kind: dimweight, arrivals: 100 /s}\nstop: {time: 2 s}\n"
 		"predictor: {kind: oracle, cost: 10 ms}\nsweep: {protocol: [none, central, raft, pbft, hotstuff], voters: [7, 4]}\n");
 	expect("$SYNOD run spare.yaml >said && ! grep 'limit the throughput:' said && cat said" ONE_LINE, 0,
-		"note: validator 6 is the busiest, but the quorums form without it");
+		"note: validator 6 is the busiest, but it does not limit the throughput");
 	expect("$SYNOD why spare.yaml | grep -c 'limits the'", 1, "0\n");
 	expect("$SYNOD why spare.yaml --set workload.quorum=n", 0, "validator 6, a board that votes, limits");
 	/* Under `none`, the board's own clients wait for its scorer. */

@@ -40,7 +40,7 @@ TEST(each_output_names_completed_runs_beyond_the_bound)
 		"$SYNOD plot both.h5 --kind box --kpi messages_per_item --note none -o box.svg", 0, "†: some runs " TOO_MANY);
 	expect("$SYNOD report both.h5 -o both.html && grep -c '5 with too many attackers' both.html", 0, "1\n");
 	expect("$SYNOD effect both.yaml --without faults.0", 0, TOO_MANY);
-	expect("$SYNOD why both.h5 --item 0", 0, "the members have too many attackers");
+	expect("$SYNOD why both.h5 --item 0", 0, "there were too many attackers among the members");
 	expect("$SYNOD trace both.h5 --run 0 >trace.txt", 0, "too many attackers");
 	expect("$SYNOD run both.yaml --json -o json.h5 | grep -c 'runs_over_bound\": *5'", 0, "1\n");
 }
@@ -63,7 +63,7 @@ TEST(the_f_of_all_validators_is_no_bound)
 	expect("$SYNOD plot few.h5 --kind severity --kpi latency_mean_s -o few.svg && ! grep 'f = ' few.gp", 0, NULL);
 	expect("$SYNOD stats few.h5 --kpi messages_per_instance --theory", 0, "`membership` changes n and f");
 	expect("$SYNOD check few.yaml --set 'membership.members=[0, 1, 4]' --set membership.minimum=3", 0,
-		"pbft with 3 members guarantees nothing");
+		"`pbft` with 3 members guarantees nothing");
 }
 
 TEST(the_figure_has_each_seat_and_the_time_beyond_the_bound)
@@ -102,7 +102,7 @@ TEST(check_keeps_what_follows_the_members)
 		0, NULL);
 	expect("$SYNOD check one.yaml 2>&1 | grep 'stays empty'", 1, NULL);
 	write_file("fixed.yaml", BASE);
-	expect("$SYNOD check fixed.yaml", 0, "membership stays empty without the key");
+	expect("$SYNOD check fixed.yaml", 0, "membership` stays empty without the key");
 }
 
 TEST(why_and_traces_know_the_members)

@@ -5,7 +5,7 @@
 #include "results/settings.h"
 
 #define FEW_ROWS "fewer training samples than there are shards"
-#define NO_WAIT "rounds do not wait for their gradients"
+#define NO_WAIT "rounds time out before the gradients arrive"
 
 /* Each run has two warnings of its own. Bulyan does not fit, and the crash comes too late. */
 static const char training[] = "validators: 10\nprotocol: pbft\nreplications: 2\nskip_unfit: on\n"

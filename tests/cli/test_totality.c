@@ -211,12 +211,14 @@ TEST(a_validator_far_behind_gets_a_note)
 		"faults: [{kind: isolate, nodes: [2], from: 8 s}]\n");
 	expect(
 		"for p in raft pbft tendermint eventual '{kind: authority, interval: 50 ms}'; do "
-		"$SYNOD run far.yaml --set \"protocol=$p\"; done | grep -Ec 'validator 2 is up and honest, but ends (at least )?1[12]'",
+		"$SYNOD run far.yaml --set \"protocol=$p\"; done | grep -Ec 'validator 2 is running and honest, but ends (at least )?1[12]'",
 		0, "5\n");
 	expect("$SYNOD run far.yaml --set protocol=raft", 0, "it has executed 78 of 199 instances");
-	expect("$SYNOD run far.yaml --set protocol=raft --set faults.0.from=19.7s | grep -c 'up and honest'", 1, "0\n");
-	expect("$SYNOD run far.yaml --set protocol=raft --set faults.0.kind=crash | grep -c 'up and honest'", 1, "0\n");
+	expect(
+		"$SYNOD run far.yaml --set protocol=raft --set faults.0.from=19.7s | grep -c 'running and honest'", 1, "0\n");
+	expect(
+		"$SYNOD run far.yaml --set protocol=raft --set faults.0.kind=crash | grep -c 'running and honest'", 1, "0\n");
 	expect("$SYNOD run far.yaml --set protocol=authority --set validators=6 --set stop.time=200s "
 		   "--set workload.arrivals.rate=0.2/s",
-		0, "validator 2 is up and honest"); /* its lag is less than ten of these long latencies */
+		0, "validator 2 is running and honest"); /* its lag is less than ten of these long latencies */
 }

@@ -88,7 +88,7 @@ TEST(refusals_name_the_missing_scores)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nrecord: [trust]\n"
 		"workload: {kind: fltrain, data: synthetic, rows: 80, rounds: 2, reputation: on}\n");
-	expect(RUN "2>&1", 0, "trust stays empty without a `scorer`");
+	expect(RUN "2>&1", 0, "trust` stays empty without a `scorer`");
 	expect(PLOT "--by node", 2, "no scorer has judged a node");
 	expect(RUN "--set scorer=mad --set stop.items=2 --set 'sweep.workload=[readings, fltrain]' && " PLOT "--by node", 2,
 		"only some runs are trainings");

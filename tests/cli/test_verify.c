@@ -53,7 +53,7 @@ TEST(a_row_counts_only_the_runs_of_its_point)
 	write_readings("7");
 	expect("$SYNOD run s.yaml -q --force -o new.h5", 0, NULL);
 	const char *table = "6 of 6 common runs differ.\n"
-						"Each row describes only one point of the sweep, where the KPI's relative change is largest:\n"
+						"Each row shows the one point of the sweep at which the KPI's relative change is largest:\n"
 						"KPI runs that differ mean in A mean in B change point\n"
 						"mae 3 of 3 0 0.5 aggregator=median\n";
 	expect("$SYNOD diff r.h5 new.h5 | tr -s ' '", 0, table);

@@ -48,7 +48,8 @@ TEST(the_worst_item_is_a_corrupted_one_of_the_worst_run)
 	write_file("sweep.yaml",
 		"validators: 4\nprotocol: raft\nworkload: {kind: dimweight, quorum: n}\naggregator: mean\nstop: {items: 100}\n"
 		"attacks: [{kind: targeted, offset: 0.2}]\nsweep: {attacks.0.count: [0, 1]}\n");
-	expect("$SYNOD why sweep.yaml --item 1", 0, "run 0 of 2; `--run R` chooses another\n  attacks.0.count: 0\n");
+	expect(
+		"$SYNOD why sweep.yaml --item 1", 0, "run 0 of 2; choose another run with `--run R`\n  attacks.0.count: 0\n");
 	expect(
 		"$SYNOD run sweep.yaml -q -o sweep.h5 && $SYNOD why sweep.h5 --worst", 0, "run 1 of 2, which has the highest");
 	expect("$SYNOD why sweep.h5 --worst | grep -A1 'is corrupted'", 0, "(10 % of the truth)");

@@ -161,7 +161,7 @@ static void mark(const struct walk *walk, const char *name)
 static bool has_no_effect(const struct walk *walk, const struct key_path *path)
 {
 	char start[sizeof(struct path_text) + 20];
-	const size_t n = (size_t)snprintf(start, sizeof(start), "%s has no effect", path_text(path).text);
+	const size_t n = (size_t)snprintf(start, sizeof(start), "`%s` has no effect", path_text(path).text);
 	for (size_t i = 0; diagnostics_text(walk->notes, i) != NULL; i++) {
 		if (strncmp(diagnostics_text(walk->notes, i), start, n) == 0) {
 			return true;

@@ -89,7 +89,7 @@ TEST(no_liar_answers_while_all_honest_validators_are_down)
 
 TEST(a_note_says_if_a_crash_makes_the_turns_unequal)
 {
-	outcome_close(noting("a validator answers nothing while it is down",
+	outcome_close(noting("those that crashed answered fewer items",
 		run_text("validators: 3\nprotocol: none\nstop: {items: 30}\naggregator: mean\n"
 				 "workload: {kind: readings, data: walk, quorum: n, deadline: 50 ms}\n"
 				 "attacks: [{kind: targeted, nodes: [0], offset: 30, heard_by: [2]}]\n"
@@ -108,7 +108,7 @@ TEST(a_validator_that_has_missed_a_contract_gets_no_items)
 TEST(a_note_says_if_links_make_unequal_turns_matter)
 {
 	static const char text[] = "validators: 5\nprotocol: exchange\nnetwork: {topology: ring}\nstop: {items: %d}\n" WALK;
-	outcome_close(noting("unequal numbers of items", run_text(text, 7)));
+	outcome_close(noting("some answered more items than others", run_text(text, 7)));
 	outcome_close(noting(NULL, run_text(text, 10)));
 }
 

@@ -225,15 +225,15 @@ class Faults(unittest.TestCase):
 
     def test_attacks_that_share_their_attackers(self):
         first = {"kind": "random", "fraction": .25}
-        self.assertIn("attacks.0 and attacks.1 draw the same", warnings(attacks=[first, {"kind": "alie", "count": 1}]))
+        self.assertIn("`attacks.0` and `attacks.1` choose the same", warnings(attacks=[first, {"kind": "alie", "count": 1}]))
         for second in [{"nodes": "same"}, {"nodes": [1]}, {"count": 0}, {"count": 1, "heard_by": "half"}]:
-            self.assertNotIn("draw the same", warnings(attacks=[first, {"kind": "alie"} | second]))
+            self.assertNotIn("choose the same", warnings(attacks=[first, {"kind": "alie"} | second]))
         in_turn = [first | {"until": "1 s"}, {"kind": "alie", "count": 1, "from": "1 s"}]
-        self.assertNotIn("draw the same", warnings(attacks=in_turn))
+        self.assertNotIn("choose the same", warnings(attacks=in_turn))
 
     def test_crashes_that_the_default_limits(self):
         crash = {"kind": "crash", "nodes": [0, 1, 2], "every": "9 s"}
-        self.assertIn("faults.0.at_once is by default 1", warnings(faults=[crash]))
+        self.assertIn("`faults.0.at_once` is by default 1", warnings(faults=[crash]))
         for other in {"at_once": 1}, {"nodes": [0]}, {"nodes": "leader"}, {"kind": "pause"}, {"every": "off"}:
             self.assertNotIn("at_once", warnings(faults=[crash | other]))
 

@@ -21,11 +21,11 @@ import sys
 import tempfile
 from collections import Counter
 
-HEADINGS = {"servers": "On servers", "a data centre": "In one data centre", "regions": "In Virginia", "TCP": "With TCP",
-            "more load": "With four times", "a placebo": "With a placebo", "`adaptive`": "With `adaptive`"}
-SYSTEMS = {"servers", "TCP"}  # a bound on a time or a rate applies only to these
-NETWORKS = SYSTEMS | {"a data centre", "regions", "more load"}
-DEFENCES = NETWORKS | {"`adaptive`"}
+HEADINGS = {"the CPU costs of servers": "On servers", "a data centre": "In one data centre", "distant regions": "In Virginia", "TCP": "With TCP",
+            "more load": "With four times", "an attack of size zero": "With an attack of size zero", "the attack `adaptive`": "With `adaptive`"}
+SYSTEMS = {"the CPU costs of servers", "TCP"}  # a bound on a time or a rate applies only to these
+NETWORKS = SYSTEMS | {"a data centre", "distant regions", "more load"}
+DEFENCES = NETWORKS | {"the attack `adaptive`"}
 
 
 def synod(command, scenario, sets, *options):
@@ -81,13 +81,13 @@ def draw_defence(rng):
 
 
 def overrides(scenario, load):
-    sets = {"servers": ["node.like=server"], "TCP": ["network.transport=tcp"],
+    sets = {"the CPU costs of servers": ["node.like=server"], "TCP": ["network.transport=tcp"],
             "a data centre": ["node.like=server", "network.latency={kind: lognormal, median: 0.25 ms, sigma: 0.25}"],
-            "regions": ["network.latency={kind: regions, matrix: aws, place: [use1, euw1, apne1]}"],
+            "distant regions": ["network.latency={kind: regions, matrix: aws, place: [use1, euw1, apne1]}"],
             "more load": [load, f"stop.items={4 * scenario['stop']['items']}"]}
     if "attacks" in scenario:
-        sets["a placebo"] = ["attacks.0.within=1e-9"]
-        sets["`adaptive`"] = ["attacks=[{kind: adaptive, search: quick, count: 2}]"]
+        sets["an attack of size zero"] = ["attacks.0.within=1e-9"]
+        sets["the attack `adaptive`"] = ["attacks=[{kind: adaptive, search: quick, count: 2}]"]
     return sets
 
 
@@ -98,9 +98,9 @@ def read_account(text):
         failed = [name for name, heading in HEADINGS.items() if paragraph.startswith(heading)]
         if failed:
             findings[failed[0]] = shlex.split(re.search(r"\((--set .*)\):", paragraph)[1])[1::2], paragraph
-        elif paragraph.startswith("No conclusion fails under these variations: "):
+        elif paragraph.startswith("No conclusion fails when the study is repeated with "):
             passes |= {name for name in HEADINGS if name in paragraph}
-        elif not paragraph.startswith("The study"):
+        elif not paragraph.startswith(("The study", "Claim ")):
             others.append(paragraph.partition(", since ")[0])
     return passes, findings, others
 
@@ -129,7 +129,7 @@ def faults(case, tally):
         applying = [results[i] for i in supported if name in claims[i][1]]
         holds = set(applying) == {"supported"}
         is_tested |= "supported" in applying and name != "TCP"
-        if name == "a placebo":
+        if name == "an attack of size zero":
             holds = any("detection" in claim["that"] for claim, _ in claims) and has_vanished(study, varied)
             is_tested |= holds and bool(supported)
         n_others = (name in findings) + sum(name in line for line in others)
@@ -137,7 +137,7 @@ def faults(case, tally):
             yield f"{name} passes, although `synod run` gives {results}"
         if (name in passes) == (n_others > 0):
             yield f"{name} must either pass or be in another list"
-        if name == "a placebo" and holds and name not in passes:
+        if name == "an attack of size zero" and holds and name not in passes:
             yield "the detection vanishes, but the placebo does not pass"
         printed, text = findings.get(name, (sets, ""))
         if printed != sets:

@@ -12,7 +12,7 @@ appearances, and appear in half of the cases where it helps. N cases are drawn f
 
 - Under a weak attack, another `scorer.threshold` helps if the scorer then accepts at most half of the false
   predictions and rejects at most a tenth of the honest ones, while it accepted more than half by default.
-- If a training ends with a higher loss than it began with, a lower `workload.rate` helps if it ends this, and costs at
+- If a training ends with a higher loss than it began with, a lower the learning rate (`workload.rate`) helps if it ends this, and costs at
   most two points of accuracy. The same holds for `aggregator: mean`. If the note advises both, the case may take both.
 - Under a partition, naming `view_timeout` helps if a quarter of it shortens the outage by a tenth.
 - If a tenth of the decisions are corrupted, a run without attackers helps if it has over half as many corrupted ones.
@@ -120,7 +120,7 @@ def train(seed):
                                                    {"kind": "dirichlet", "alpha": 1}])}}
     usual, notes = run(scenario)
     advice = "".join(re.findall(f"{LOSS_ROSE}.*", notes))
-    lowers, averages = "lower `workload.rate`" in advice, "`aggregator: mean`" in advice
+    lowers, averages = "lower the learning rate (`workload.rate`)" in advice, "`aggregator: mean`" in advice
 
     @functools.cache
     def mends(with_lower_rate, with_mean):
@@ -176,7 +176,7 @@ def try_honest_errors(rng):
                                   "quorum": rng.choice([3, "auto"]), "max_error": draw_between(rng, .2, 1.5)}}
     usual, notes = run(scenario)
     attacked, honest = mean(usual, "corruption_rate"), mean(run(scenario | {"attacks": []})[0], "corruption_rate")
-    return scenario, "honest errors cause most" in notes, attacked >= .1 and honest > attacked / 2
+    return scenario, "are not due to the attack" in notes, attacked >= .1 and honest > attacked / 2
 
 
 def advice_fails(try_case, cases):

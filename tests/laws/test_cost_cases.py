@@ -212,7 +212,7 @@ class Outputs(unittest.TestCase):
         self.assertIn("omits the time for computing gradients", text)
         self.assertIn("The CPU time omits the gradients", text)
         slow = TRAINING | {"aggregator": {"kind": "mean", "cost": "40 s"}}
-        self.assertIn("take 40 s of `workload.patience`", said(slow))
+        self.assertIn("take 40 s and the timeout is", said(slow))
 
     def test_the_shipped_study_holds_on_boards_but_not_for_a_placebo(self):
         for setting, n_supported in ("node.like=board", 5), ("scorer.threshold=0", 4):
@@ -237,8 +237,8 @@ class Parts(unittest.TestCase):
         for keys, words in [
                 ({"protocol": "exchange", "aggregator": {"kind": "mean", "cost": "1 ms"}}, "aggregator.cost needs"),
                 ({"protocol": "eventual", "scorer": scorer(1)}, "is paid again"),
-                ({"scorer": {"kind": "reputation", "of": scorer(1)}}, "scorer.of.cost has no effect"),
-                ({"scorer": {"kind": "combined", "of": [scorer(1)]}}, "scorer.of.0.cost has no effect"),
+                ({"scorer": {"kind": "reputation", "of": scorer(1)}}, "`scorer.of.cost` has no effect"),
+                ({"scorer": {"kind": "combined", "of": [scorer(1)]}}, "`scorer.of.0.cost` has no effect"),
                 ({"workload": jobs, "aggregator": {"kind": "majority", "cost": "1 ms"}}, "have no effect")]:
             self.assertIn(words, said(FREE | keys))
         self.assertIn("simulates no time", synod("eval", "mean", "-", "--set", "cost=1ms", scenario=3).stderr)

@@ -189,7 +189,7 @@ class Notes(unittest.TestCase):
                                ({"kind": "steps"}, {"faults": [step(1, 0, list(range(m)))]})):
                 for stated in ({}, {"minimum": 4}):
                     done = synod("check", "-", scenario=PARCELS | keys | {"membership": rule | stated})
-                    self.assertEqual((done.returncode, "cancels" in done.stderr), (0, m == 3 and not stated), rule)
+                    self.assertEqual((done.returncode, "is cancelled" in done.stderr), (0, m == 3 and not stated), rule)
 
     def test_the_legend_and_the_estimate_follow_the_first_members(self):
         scenario = PARCELS | {"workload": "dimweight", "membership": FIRST_FOUR}

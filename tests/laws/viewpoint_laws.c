@@ -137,8 +137,8 @@ static bool is_excused_by_deadlines(const struct attempt *attempt, const struct 
 		return false;
 	}
 	if (strcmp(declared->name, "disagreement") == 0) {
-		return strstr(attempt->before.summary.notes, "still waited") != NULL ||
-			strstr(attempt->after.summary.notes, "still waited") != NULL;
+		return strstr(attempt->before.summary.notes, "were still waiting for reports") != NULL ||
+			strstr(attempt->after.summary.notes, "were still waiting for reports") != NULL;
 	}
 	const bool has_unit = declared->unit != NULL && strcmp(declared->unit, UNIT_OF_VALUES) == 0;
 	return !has_unit && strcmp(declared->name, "accuracy") != 0 && strcmp(declared->name, "corruption_rate") != 0;

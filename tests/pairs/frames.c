@@ -242,13 +242,14 @@ static bool put_subjects(struct framed *framed, const struct subjects *subjects)
 }
 
 /* Does the text name a subject's key, between a space and `ending`? Then `why` gets the key and the reason. */
-static bool names_subject(struct framed *framed, const char *text, const char *ending, const char *reason)
+static bool names_subject(
+	struct framed *framed, const char *text, const char *start, const char *ending, const char *reason)
 {
 	for (size_t i = 0; i < framed->draft.n; i++) {
 		const char *path = framed->draft.entries[i].path, *kind = strstr(path, ".kind");
 		const int n = (int)(kind != NULL ? (size_t)(kind - path) : strlen(path));
 		char phrase[DRAFT_PATH + 40];
-		snprintf(phrase, sizeof(phrase), " %.*s%s", n, path, ending);
+		snprintf(phrase, sizeof(phrase), "%s%.*s%s", start, n, path, ending);
 		if (framed->draft.entries[i].is_subject && strstr(text, phrase) != NULL) {
 			snprintf(framed->why, sizeof(framed->why), "%.*s %s", n, path, reason);
 			return true;
@@ -276,7 +277,7 @@ static void run_framed(struct framed *framed, const struct scenario_file *file, 
 	} else if (must_act && framed->fit == FIT_ACTS) {
 		snprintf(
 			idle, sizeof(idle), " %s %s", summary.idle_parts, kpi_of(&summary, "decided") > 0 ? "" : "aggregator ");
-		framed->fit = names_subject(framed, idle, " ", "never took effect") ? FIT_DORMANT : FIT_ACTS;
+		framed->fit = names_subject(framed, idle, " ", " ", "never took effect") ? FIT_DORMANT : FIT_ACTS;
 	}
 	run_blocks_finish(&blocks);
 	run_schemas_finish(&schemas);
@@ -293,7 +294,8 @@ static void judge_frame(struct search *search, struct framed *framed)
 		framed->fit = FIT_FAILS;
 		snprintf(framed->why, sizeof(framed->why), "the point is lost");
 	} else if (file != NULL) {
-		framed->fit = names_subject(framed, said, " has no effect", "cannot act, says `check`") ? FIT_IDLE : FIT_ACTS;
+		framed->fit = names_subject(framed, said, "`", "` has no effect", "cannot act, says `check`") ? FIT_IDLE
+																									  : FIT_ACTS;
 		framed->was_run = framed->fit > search->best->fit && scenario_command(scenario_point(file, 0), 0) == NULL;
 	}
 	if (framed->was_run) {

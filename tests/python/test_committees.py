@@ -196,7 +196,7 @@ class Committees(Case):
             notes = synod.run(scenario).runs["notes"][0]
             self.assertEqual("honest members do not train" in notes, n_attackers == 4)
         alone = training({"kind": "fixed", "members": list(range(7))}, attackers=(7, 8, 9)) | {"aggregator": "median"}
-        self.assertIn("exceeded the bound among the remaining nodes", synod.run(alone).runs["notes"][0])
+        self.assertIn("the remaining nodes had more attackers", synod.run(alone).runs["notes"][0])
 
 
 class Losses(Case):

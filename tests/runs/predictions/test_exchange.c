@@ -323,7 +323,7 @@ TEST(notes_name_what_the_exchange_lacked)
 	outcome_close(outcome);
 	outcome = run_on(
 		SIX, 6, "{kind: approximate, rule: asynchronous, rounds: 5}", "faults: [{kind: loss, probability: 0.5}]");
-	assert_non_null(strstr(outcome->summary.notes, "lost messages"));
+	assert_non_null(strstr(outcome->summary.notes, "never retransmits"));
 	outcome_close(outcome);
 	assert_run(run_text("protocol: {kind: approximate, distance: 0.01, range: 64}\n"
 						"workload: {kind: readings, data: %s, classes: off}\n",
@@ -352,13 +352,13 @@ TEST(notes_name_what_a_neighbourhood_lacks)
 		{"1,2,3,4,5,6\n1,2,3,,5,6", "exchange", "aggregator: mean", "other than the mean of the reports"},
 		{"1,2,3,4,5,6\n1,2,3,,5,6", "{kind: exchange, weights: equal}", "aggregator: mean", NULL},
 		{SIX, SOON, "network: {topology: ring, latency: {kind: exponential, mean: 1 ms}}" THIRD_DOWN,
-			"senders were behind"},
+			"senders had waited"},
 		{SIX, SOON, RING THIRD_DOWN, NULL},
 	};
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		struct outcome *outcome = run_on(rows[i].values, 6, rows[i].protocol, rows[i].more);
 		const char *notes = outcome->summary.notes;
-		if (!rows[i].note ? *notes && strstr(notes, "honest validators dec") != notes : !strstr(notes, rows[i].note)) {
+		if (!rows[i].note ? *notes && strstr(notes, "honest validators rea") != notes : !strstr(notes, rows[i].note)) {
 			fail_msg("row %zu has the notes: %s", i, notes);
 		}
 		outcome_close(outcome);

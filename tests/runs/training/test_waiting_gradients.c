@@ -36,7 +36,7 @@ TEST(late_gradients_fill_a_round_only_with_a_stated_staleness)
 	assert_run(outcome, "completed", "loss < .05, gradient_age_mean < .3");
 	outcome = run_text(text, ", staleness: 2");
 	assert_true(has_note(outcome,
-		"To improve it, set `workload.optimiser: sgd`, or a much lower `workload.rate`, since its gradients were stale"));
+		"To improve it, set `workload.optimiser: sgd`, or a much lower learning rate (`workload.rate`), since the gradients were stale"));
 	assert_run(outcome, "completed", "loss > 100, gradient_age_mean > 1");
 }
 
@@ -47,7 +47,7 @@ TEST(a_network_that_old_gradients_have_ruined_gets_a_note)
 		"validators: 10\nprotocol: central\naggregator: mean\nseed: 2\n"
 		"workload: {kind: fltrain, model: mlp, quorum: 2, staleness: 100, rounds: 100}\n");
 	assert_true(has_note(outcome, "is hardly more accurate than always predicting the commonest class"));
-	assert_true(has_note(outcome, "its gradients were stale"));
+	assert_true(has_note(outcome, "the gradients were stale"));
 	assert_run(outcome, "completed", "accuracy < .2");
 }
 
@@ -83,7 +83,7 @@ TEST(a_collapsed_model_is_told_to_lower_its_rate_first)
 	struct outcome *outcome = run_text(
 		"validators: 7\nprotocol: raft\naggregator: median\nworkload: {kind: fltrain, "
 		"quorum: n, rounds: 30, rate: 10, model: mlp, shards: {kind: dirichlet, alpha: 1}}\n");
-	assert_true(has_note(outcome, "To improve it, lower `workload.rate`"));
+	assert_true(has_note(outcome, "To improve it, lower the learning rate (`workload.rate`)"));
 	assert_run(outcome, "completed", "rounds = 30");
 }
 
@@ -92,10 +92,10 @@ TEST(the_advice_on_a_rising_loss_follows_its_cause)
 	static const char text[] = "validators: 4\nprotocol: %s\naggregator: %s\nattacks: [%s]\nworkload: {kind: fltrain, "
 							   "model: linear, data: synthetic, rows: 80, rounds: 10, rate: 5, quorum: n}\n";
 	struct outcome *outcome = run_text(text, "raft", "mean", "");
-	assert_true(has_note(outcome, "To improve it, lower `workload.rate`"));
+	assert_true(has_note(outcome, "To improve it, lower the learning rate (`workload.rate`)"));
 	assert_run(outcome, "completed", "gradient_age_mean = 0");
 	outcome = run_text(text, "raft", "{kind: centered-clipping, tau: 100}", "");
-	assert_true(has_note(outcome, "or raise `aggregator.tau`"));
+	assert_true(has_note(outcome, "or raise the clipping radius"));
 	assert_run(outcome, "completed", "rounds = 10");
 	outcome = run_text(text, "raft", "mean", "{kind: sign-flip, count: 1}");
 	assert_false(has_note(outcome, "without any attacker"));

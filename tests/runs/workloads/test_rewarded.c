@@ -275,7 +275,7 @@ TEST(sessions_without_contributions)
 									   "rewards: {kind: proportional, epochs: 8, sessions: 2}\n");
 	assert_verdict(outcome, "completed");
 	assert_non_null(strstr(outcome->summary.notes,
-		"| 1 of 2 reward sessions paid only for presence, because no contribution was judged during them. Their rewards say nothing about the quality of the work, so check whether items were decided in that time | "
+		"| 1 of 2 reward sessions had no accepted or rejected contribution, so validators were paid just for taking part. These rewards say nothing about the quality of their work. Check whether items were decided in these sessions | "
 		"4 of 5 items earned no reward"));
 	outcome_close(outcome);
 }
