@@ -47,15 +47,15 @@ static void print_column(const struct column *column)
 
 static void print_views(const char *kpi)
 {
-	static const char *const words[] = {[VIEW_RUN] = "the whole run",
-		[VIEW_CLIENTS] = "the clients",
+	static const char *const words[] = {[VIEW_RUN] = "the events of the whole run",
+		[VIEW_CLIENTS] = "the answers that clients accept",
 		[VIEW_HONEST] = "all honest validators",
-		[VIEW_REPLICA] = "one replica"};
+		[VIEW_REPLICA] = "one honest replica"};
 	const unsigned views = kpi_views(kpi);
 	unsigned n = 0;
 	for (unsigned view = VIEW_RUN; view <= VIEW_REPLICA; view++) {
 		if ((views >> view & 1) != 0) {
-			printf("%s %s", n++ == 0 ? "; is measured for" : " or, in another workload,", words[view]);
+			printf("%s %s", n++ == 0 ? "; is based on" : " or, in another workload,", words[view]);
 		}
 	}
 }

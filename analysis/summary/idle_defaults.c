@@ -1,4 +1,4 @@
-/* Removes those defaults of the protocol from the line `by default:` that cannot have shaped the default table. `--long`,
+/* Removes those defaults of the protocol from the line of defaults that cannot have shaped the default table. `--long`,
  * LaTeX tables and reports keep the whole line. */
 #include "summary/summary_runs.h"
 

@@ -168,3 +168,12 @@ TEST(a_note_names_the_table_with_the_scores)
 {
 	check("workload: readings\nrecord: [scores]", 0, "`predictions` has each report's score");
 }
+
+TEST(a_record_with_too_many_tables_is_refused)
+{
+	expect(
+		"printf 'validators: 4\\nprotocol: pbft\\nworkload: fltrain\\nrewards: tiered\\nrecord: [leaders, history, path, "
+		"miners, strategies, alarms, accounts, rounds, gradients, scores, cohorts, reputation, contributions, rewards]' | "
+		"$SYNOD check -",
+		1, "one result file cannot hold so many tables");
+}
