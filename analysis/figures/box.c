@@ -464,6 +464,26 @@ static const char *default_kpi(const struct figure_job *job)
 	return job_speed_kpi(job);
 }
 
+/* `synod verify` repeats a figure with --kind, under which the default is the latency. If we chose an error instead, the
+ * script must therefore record that KPI. */
+static enum figure_outcome draw_repeatably(
+	struct boxes *boxes, const struct figure_job *job, const char *kpi, double *scratch, struct results_error *error)
+{
+	struct figures_request request = *job->request;
+	struct figure_job own = *job;
+	char *options = NULL;
+	if (request.options != NULL && job_is_costless(job)) {
+		const size_t size = strlen(request.options) + strlen(kpi) + sizeof("\n--kpi=");
+		options = memory_zeroed(size, 1);
+		snprintf(options, size, "%s\n--kpi=%s", request.options, kpi);
+		request.options = options;
+		own.request = &request;
+	}
+	const enum figure_outcome outcome = boxes_draw(boxes, &own, scratch, error);
+	free(options);
+	return outcome;
+}
+
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
 	const char *kpi = job->request->kpi != NULL ? job->request->kpi : default_kpi(job);
@@ -496,7 +516,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	if (boxes.violins && boxes.layout.replications.most < VIOLIN_LEAST) {
 		job_refuse(error, "a density needs at least eight replications: use `box`");
 	} else if (job_fits(job, &boxes.layout, true, error)) {
-		outcome = boxes_draw(&boxes, job, scratch, error);
+		outcome = draw_repeatably(&boxes, job, kpi, scratch, error);
 	}
 	free(scratch);
 	layout_free(&boxes.layout);

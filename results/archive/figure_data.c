@@ -111,6 +111,14 @@ static void add_name(char list[FIGURE_NAMES_BYTES], const struct data_file *data
 	}
 }
 
+/* The sizes of markers and their shifts along x depend on the size of the panel, and hence on the length of the caption. The
+ * first two columns are x and y, which can have the same names. */
+static bool is_layout(const struct data_file *data, size_t column)
+{
+	return has_names(data) && column >= 2 &&
+		(strcmp(data->names.list[column], "size") == 0 || strcmp(data->names.list[column], "drawn x") == 0);
+}
+
 static void compare_rows(struct data_file *old, struct data_file *new, struct figure_comparison *comparison)
 {
 	if (old->n_bytes == new->n_bytes && memcmp(old->line, new->line, (size_t)old->n_bytes) == 0) {
@@ -128,7 +136,7 @@ static void compare_rows(struct data_file *old, struct data_file *new, struct fi
 	for (size_t i = 0; i < old->cells.n; i++) {
 		if (partners[i] == NO_COLUMN) {
 			add_name(comparison->lacking, old, i);
-		} else if (strcmp(old->cells.list[i], new->cells.list[partners[i]]) != 0) {
+		} else if (strcmp(old->cells.list[i], new->cells.list[partners[i]]) != 0 && !is_layout(old, i)) {
 			add_name(comparison->differing, old, i);
 		}
 	}

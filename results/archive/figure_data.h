@@ -10,8 +10,9 @@
 struct figure_comparison {
 	bool is_identical;   /* apart from comments */
 	bool has_other_rows; /* the new file has fewer blocks or blocks of other lengths, or a file is missing */
-	char differing[FIGURE_NAMES_BYTES]; /* the columns that both files have, with another value in some row */
-	char lacking[FIGURE_NAMES_BYTES];   /* the columns that only the old file has */
+	char differing
+		[FIGURE_NAMES_BYTES]; /* the common columns with another value in some row, except those of the layout */
+	char lacking[FIGURE_NAMES_BYTES]; /* the columns that only the old file has */
 };
 
 /* The old file may come from a stranger. Columns that only the new file has are ignored, and so are its

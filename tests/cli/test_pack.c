@@ -251,6 +251,29 @@ TEST(an_older_figure_is_compared_by_the_names_of_its_columns)
 	nothing_is_left();
 }
 
+TEST(an_older_figure_may_have_markers_of_other_sizes)
+{
+	need_archives();
+	expect(
+		"cd author && cp $SOURCE/tests/cli/earlier/format-2.h5 old.h5 && $SYNOD plot old.h5 --kind box -o g/line.svg && "
+		"$SYNOD pack old.h5 --figures g -o ../reviewer/old.zip && cd ../reviewer && python3 -m zipfile -e old.zip .",
+		0, NULL);
+	expect_figure("/^#/ {sub(/q3/, \"size\")} /^[^#]/ && NF == 7 {$5 = 5}", "figure line: reproduced\n");
+	expect_figure("/^#/ {sub(/low/, \"size\")} /^[^#]/ && NF == 7 {$2 = 5}", "draws other numbers for `size`");
+}
+
+TEST(a_box_plot_whose_kpi_synod_chose_is_reproduced)
+{
+	need_archives();
+	write_file("author/free.yaml",
+		"validators: 1\nprotocol: none\nnetwork: {latency: 0 s}\nworkload: dimweight\nstop: {items: 5}\n"
+		"replications: 3\nsweep: {predictor: [linear, ridge]}\n");
+	expect("cd author && $SYNOD run free.yaml -q -o free.h5 && $SYNOD plot free.h5 -o free --format svg && "
+		   "$SYNOD pack free.h5 --figures free -o ../reviewer/free.zip && cat free/box.dat",
+		0, "mean absolute error");
+	expect(REVIEW "free.zip", 0, "figure box: reproduced");
+}
+
 /* Each is made by Python from a list of (name, attributes, content). */
 static const struct {
 	const char *entries, *refused;
