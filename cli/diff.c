@@ -32,6 +32,7 @@ static int report(const struct changes *changes, const char *const *paths, bool 
 	}
 	changes_print(changes, !has_equal_numbers(diff));
 	if (has_equal_numbers(diff)) {
+		/* Users' scripts may match these words. */
 		printf("%s and %s have equal numbers\n", paths[0], paths[1]);
 	} else if (!diff_passes(diff) && diff->n_differing == 0 && diff->n_pairs > diff_n_failed(diff)) {
 		puts(

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* The scripts in old archives begin with these words, so they must not change. */
 #define MADE "# Made by `synod plot` from the result "
 #define OPTION "#   "
 

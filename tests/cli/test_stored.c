@@ -93,7 +93,7 @@ TEST(the_limits_of_a_protocol_reach_statistics_of_one_file_and_of_two)
 		   "$SYNOD run p.yaml -q -o q.h5 --set 'sweep={protocol.kind: [sampled, pbft]}'",
 		0, NULL);
 	expect("$SYNOD stats q.h5 --kpi unsafe", 0, "does not guarantee agreement");
-	expect("$SYNOD stats p.h5 q.h5 --kpi unsafe --where protocol=pbft | grep -c promises", 1, "0");
+	expect("$SYNOD stats p.h5 q.h5 --kpi unsafe --where protocol=pbft | grep -c 'guarantee agreement'", 1, "0");
 	expect("$SYNOD stats p.h5 q.h5 --kpi mae --where protocol=sampled", 0, "not consensus");
 }
 
