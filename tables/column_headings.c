@@ -446,7 +446,8 @@ static bool may_be_unit(const char *word, bool capitalised, enum dimension dimen
 void heading_note_factor(const struct heading *heading, char note[256])
 {
 	if (heading->multiple[0] != '\0') {
-		text_add_note(note, "`%s` is read as %s, without the factor", heading->multiple, heading->unit->name);
+		text_add_note(
+			note, "the unit `%s` is read as %s, and its factor is ignored", heading->multiple, heading->unit->name);
 	}
 }
 

@@ -395,7 +395,8 @@ static void doubt_marks(struct csv *csv, size_t i, size_t row, bool is_thousands
 	const char *text = csv_cell(&csv->first[row], csv->columns[i].cell), *mark = strpbrk(text, ".,");
 	assert(mark != NULL);
 	csv->typed[i].doubt = csv_sentence(csv,
-		"line %u, column `%s`: the %s in `%s` is taken to %s: state `thousands: \"%c\"` or `decimal: \"%c\"` in `form` or `columns`",
+		"line %u, column `%s`: the %s in `%s` is assumed to %s. To confirm or change this, set `thousands: \"%c\"` "
+		"or `decimal: \"%c\"` in `form` or `columns`",
 		csv->first[row].line, excerpt(csv->typed[i].written).text, *mark == ',' ? "comma" : "point", excerpt(text).text,
 		is_thousands ? "separate thousands" : "begin the decimals", *mark, *mark);
 }
@@ -403,7 +404,8 @@ static void doubt_marks(struct csv *csv, size_t i, size_t row, bool is_thousands
 static void doubt_words(struct csv *csv, size_t i, size_t row, const char *reading)
 {
 	csv->typed[i].doubt = csv_sentence(csv,
-		"line %u, column `%s`: cells such as `%s` are taken for %s: state its `type` in `columns`",
+		"line %u, column `%s`: cells such as `%s` are read as %s. To confirm or change this, set the column's `type` "
+		"in `columns`",
 		csv->first[row].line, excerpt(csv->typed[i].written).text, excerpt(csv->texts[i][row]).text, reading);
 }
 
@@ -579,7 +581,8 @@ static void doubt_names(struct csv *csv, size_t i, size_t misfit)
 	}
 	if (2 * n_numbers > n && csv->typed[i].doubt == NULL) {
 		csv->typed[i].doubt = csv_sentence(csv,
-			"column `%s` is taken for names, since `%s` in line %u is no number like the others: correct it, or state the `type` in `columns`",
+			"column `%s` is read as text, because `%s` in line %u is not a number like the others. Correct this "
+			"cell, or set the column's `type` in `columns`",
 			excerpt(csv->typed[i].written).text, excerpt(csv->texts[i][misfit]).text, csv->first[misfit].line);
 	}
 }
@@ -670,7 +673,8 @@ static void check_factors(struct csv *csv, size_t i)
 		}
 		const bool has_unit = typed->type == TYPE_NUMBER && csv->unreadable[i] == NULL;
 		typed->doubt = csv_sentence(csv,
-			"line %u, column `%s`: suffixes such as `%s` are not read as factors, so `%s` is taken for %s%s: write the number in full, or state the `%s` in `columns`",
+			"line %u, column `%s`: suffixes such as `%s` are not read as factors, so `%s` is read as %s%s. Write the "
+			"number in full, or set the column's `%s` in `columns`",
 			row->line, excerpt(typed->written).text, number.unit, excerpt(csv_cell(row, column->cell)).text,
 			has_unit ? "a number in " : "a name", has_unit ? excerpt(typed->unit_text).text : "",
 			has_unit ? "unit" : "type");

@@ -375,9 +375,9 @@ static bool find_best(struct taking *taking, struct want *want, bool other)
 		const char *key = key_of(taking, want);
 		list_columns(taking, fits, true, names);
 		if (other && !moments) {
-			text_add_note(taking->note, "the first of the columns %s is taken for the %s", names, want->name);
+			text_add_note(taking->note, "the first of the columns %s is used as the %s", names, want->name);
 			if (key != NULL) {
-				text_add_note(taking->note, "`%s` selects another", key);
+				text_add_note(taking->note, "set `%s` to choose another", key);
 			}
 			want->guessed = true;
 			return true;
@@ -449,18 +449,19 @@ static bool find_want(struct taking *taking, struct want *want, bool other)
 		return true;
 	}
 	if (!exact && strcmp(want->kind, "label") == 0) {
-		text_add_note(taking->note, "label: column %s, %zu rows", excerpt(name).text, table->n_rows);
+		text_add_note(
+			taking->note, "the labels are read from column `%s` (%zu rows)", excerpt(name).text, table->n_rows);
 	} else if (other && want->optional && want->unit != NULL && heading->unit == NULL) {
-		text_add_note(taking->note, "column `%s` is taken for the %s in %s: remove it if it is something else",
+		text_add_note(taking->note, "column `%s` is read as the %s in %s: remove it if it is something else",
 			excerpt(name).text, want->name, want->unit->name);
 	} else if (!exact && !want->guessed && table->n_columns > taking->n_values) {
-		text_add_note(taking->note, "taken: column %s, %zu rows", excerpt(name).text, table->n_rows);
+		text_add_note(taking->note, "using column `%s` (%zu rows)", excerpt(name).text, table->n_rows);
 	}
 	/* Settings of validators, such as the time of a signature, have no usual unit. */
 	const bool of_validators = taking->n_wants > taking->n_values;
 	if (!want->dates && want->unit != NULL && heading->unit == NULL &&
 		(of_validators || (!exact && !other && heading->n_words > 1))) {
-		text_add_note(taking->note, "the unit of `%s` is taken to be %s", excerpt(name).text, want->unit->name);
+		text_add_note(taking->note, "`%s` is assumed to have the unit %s", excerpt(name).text, want->unit->name);
 	}
 	return true;
 }

@@ -60,7 +60,7 @@ static void leave_out_unnamed(struct csv *csv, uint32_t cell)
 		csv->types->n_unnamed++;
 		if (csv->any_columns && csv_number(csv_cell(row, cell), csv->rows.mark, &number) &&
 			(cell > 0 || number != floor(number))) {
-			text_add_note(csv->notes->note, "left out: column %u, which has no name", cell + 1);
+			text_add_note(csv->notes->note, "column %u is ignored, because it has no name", cell + 1);
 		}
 	}
 }
@@ -174,7 +174,7 @@ static bool take_other_rows(struct csv *csv, const struct csv_row *header, uint3
 		}
 		const char *name = text_of_cell(csv_cell(row, name_cell < row->n ? name_cell : 0));
 		if (row->hash) {
-			text_add_note(csv->notes->note, "left out: the comment in line %u", (unsigned)row->line);
+			text_add_note(csv->notes->note, "the comment in line %u is ignored", (unsigned)row->line);
 			csv->types->n_rows[ROWS_COMMENT]++;
 		} else if (*name == '\0' || is_in_row(header, name)) {
 			return csv_fail(csv, row, "row `%s` has no column of its own", excerpt(name).text);
@@ -205,7 +205,7 @@ static bool order_rows(struct csv *csv, const struct csv_row *header, uint32_t n
 			csv->names[n_columns] = csv->names[i];
 			csv->columns[n_columns++] = column;
 		} else if (n > 0 && column.cell < csv->first->n && !csv_is_value(csv_cell(csv->first, column.cell), true)) {
-			text_add_note(csv->notes->note, "left out: column %s", excerpt(csv->names[i]).text);
+			text_add_note(csv->notes->note, "column `%s` is ignored", excerpt(csv->names[i]).text);
 		} else if (row < end) {
 			return csv_fail(csv, header, "there is no row below for the column `%s`", excerpt(csv->names[i]).text);
 		} else {
@@ -249,7 +249,7 @@ static bool fill_diagonal(struct csv *csv, double *cells)
 		}
 	}
 	if (missing) {
-		text_add_note(csv->notes->note, "the missing delays within regions are taken for 0");
+		text_add_note(csv->notes->note, "the missing delays within regions are set to 0");
 	}
 	csv->table->unreadable = NULL;
 	csv->table->texts = NULL;
@@ -324,7 +324,7 @@ static bool count_columns(struct csv *csv, const struct csv_row *above)
 				"the numbers 0 to %u may be values or the columns' names: write a header such as `x,y`", row->n - 1);
 		}
 		static const char *const shown[] = {"0", "0,1", "0,1,..."};
-		text_add_note(csv->notes->note, "the first row, %s, is taken for a value, not for a header",
+		text_add_note(csv->notes->note, "the first row, %s, is read as data, and not as a header",
 			shown[row->n > 2 ? 2 : row->n - 1]);
 	}
 	while (row < end && csv->rows.separator == ',' && is_one_number(row)) {
@@ -332,7 +332,7 @@ static bool count_columns(struct csv *csv, const struct csv_row *above)
 	}
 	if (row == end && csv->rows.statement->separator == '\0') {
 		text_add_note(
-			csv->notes->note, "commas separate cells: if they separate thousands, write numbers such as 1900");
+			csv->notes->note, "commas are read as column separators: if they separate thousands, remove them");
 	}
 	if (csv->request->form == CSV_TABLE) {
 		csv->names = arena_array(csv->arena, const char *, csv->n_cells);
@@ -347,7 +347,7 @@ static bool count_columns(struct csv *csv, const struct csv_row *above)
 			"line %u is a comment, so the columns are numbered from 1: remove its # if it is the header", above->line);
 	} else if (csv->request->form == CSV_TABLE && !stated && !is_matrix) {
 		text_add_note(csv->notes->note, "there is no header, so the columns are numbered from 1%s",
-			csv->any_columns ? "; `form: {header: 1}` takes the first row for names" : "");
+			csv->any_columns ? "; to read the first row as names, set `form: {header: 1}`" : "");
 	}
 	return true;
 }
@@ -477,7 +477,7 @@ static size_t remove_repeated_headers(struct csv *csv, const struct csv_header *
 	if (at == n_all || has_header_as_values(rows, top, first)) {
 		return 0;
 	}
-	text_add_note(csv->notes->note, "left out: a repeated header, first in line %u", rows->rows[at].line);
+	text_add_note(csv->notes->note, "repetitions of the header are ignored, the first in line %u", rows->rows[at].line);
 	rows->n = at;
 	for (size_t n_matched = 0; at < n_all; at++) {
 		n_matched = n_matched < header->n && repeats(&rows->rows[at], top + n_matched)
@@ -497,17 +497,18 @@ static void note_header(struct csv *csv, const struct csv_header *header, const 
 	}
 	if (header->may_go_on) {
 		text_add_note(csv->notes->note,
-			"line %u is read as data, although no later row has its names: `form: {header: 2}` joins it to the header",
+			"line %u is read as data, but looks like more column names: if it is part of the header, set `form: "
+			"{header: 2}`",
 			csv->rows.rows[header->first + 1].line);
 	}
 	if (header->n > 1 + (size_t)header->has_units) {
-		text_add_note(csv->notes->note, "the header is lines %u to %u, whose names are joined", names->line,
+		text_add_note(csv->notes->note, "lines %u to %u are joined to form the header", names->line,
 			csv->rows.rows[header->first + header->n - 1].line);
 	} else if (below_rows) {
 		text_add_note(csv->notes->note, "the header is line %u", names->line);
 	} else if (csv->request->form != CSV_MATRIX && csv_looks_like_values(names)) {
 		text_add_note(
-			csv->notes->note, "line %u is taken for the header, although it is like a row of numbers", names->line);
+			csv->notes->note, "line %u is read as the header, although it looks like a row of numbers", names->line);
 	}
 }
 
@@ -516,14 +517,14 @@ static void note_rows(struct csv *csv, size_t n_comments, const struct csv_row *
 	const size_t n_totals = csv->types->n_rows[ROWS_TOTAL];
 	if (csv->rows.minus_line > 0) {
 		text_add_note(
-			csv->notes->note, "typographic signs are read as minus signs, first in line %u", csv->rows.minus_line);
+			csv->notes->note, "typographic dashes are read as minus signs, the first in line %u", csv->rows.minus_line);
 	}
 	if (n_comments > 0) {
-		text_add_note(csv->notes->note, "left out: %zu line%s with a comment", n_comments, n_comments == 1 ? "" : "s");
+		text_add_note(csv->notes->note, "ignoring %zu line%s with a comment", n_comments, n_comments == 1 ? "" : "s");
 	}
 	if (n_totals > 0) {
-		text_add_note(csv->notes->note, "left out: %zu row%s with totals, which `form: {totals: off}` keeps", n_totals,
-			n_totals == 1 ? "" : "s");
+		text_add_note(csv->notes->note, "ignoring %zu row%s with totals: to keep such rows, set `form: {totals: off}`",
+			n_totals, n_totals == 1 ? "" : "s");
 	}
 	if (unclear != NULL) {
 		text_add_note(csv->notes->note, "line %u is read as data; if it is a statistic of the rows above, delete it",

@@ -242,7 +242,9 @@ static bool read_numbers(struct csv *csv, struct cell *cells)
 		}
 	}
 	if (n_short > 0) {
-		text_add_note(csv->notes->note, "%zu row%s too few cells, first in line %u: the last ones are taken for empty",
+		text_add_note(csv->notes->note,
+			"%zu row%s too few cells, the first in line %u: the missing cells are read "
+			"as empty",
 			n_short, n_short == 1 ? " has" : "s have", short_line);
 	}
 	table->lines = lines;

@@ -63,7 +63,8 @@ static void join_spellings(const struct table_input *input, const struct csv_tab
 	/* The two forms of an accent look alike. */
 	if (joined.first != NULL &&
 		strcmp(spelling_composed(&scratch, joined.first), spelling_composed(&scratch, joined.other)) != 0) {
-		table_input_note(input, "column %s: %s is taken for %s%s", groups->names[column], joined.other, joined.first,
+		table_input_note(input, "column %s: %s is treated as the same group as %s%s", groups->names[column],
+			joined.other, joined.first,
 			joined.are_numbers
 				? "; if these are versions, call the column `version`, or state it as `class` in --columns"
 				: "");
@@ -96,7 +97,9 @@ static void note_na(const struct table_input *input, const struct groups *groups
 		row++;
 	}
 	if (row < groups->n_rows) {
-		table_input_note(input, "column %s: NA is taken for a name; leave the cells empty if the group is unknown",
+		table_input_note(input,
+			"column %s: NA is read as the name of a group; leave the cells empty if the group is "
+			"unknown",
 			groups->names[column]);
 	}
 }
@@ -187,12 +190,12 @@ bool groups_read(
 		n_rows += !missing && !apart;
 	}
 	if (n_missing > 0) {
-		table_input_note(input, "left out: %zu row%s without a value in column %s", n_missing,
-			n_missing == 1 ? "" : "s", *request->value);
+		table_input_note(input, "ignoring %zu row%s without a value in column %s", n_missing, n_missing == 1 ? "" : "s",
+			*request->value);
 	}
 	if (n_apart > 0) {
 		table_input_note(input,
-			"left out: %zu row%s without a group; if cells were merged, repeat their names in each row", n_apart,
+			"ignoring %zu row%s without a group; if cells were merged, repeat their names in each row", n_apart,
 			n_apart == 1 ? "" : "s");
 	}
 	if (n_rows == 0) {

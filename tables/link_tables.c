@@ -62,8 +62,9 @@ double *taking_numbered_ends(struct taking *taking, const size_t columns[2])
 	}
 	if (differ) {
 		text_add_note(taking->note,
-			are_names ? "its numbers are taken for the names of the sources"
-					  : "its numbers are taken for positions from 0, since some are not the name of a source");
+			are_names ? "the numbers in this file are read as names of sources, and not as indices"
+					  : "the numbers in this file are read as indices from 0, since some of them are not names of "
+						"sources");
 	}
 	return are_names ? taking_numbers_of_sources(taking, columns, 2) : NULL;
 }
@@ -134,7 +135,8 @@ static const uint32_t *validators_of(struct taking *taking, const char *const *n
 	}
 	if (taking->request->sources != NULL) {
 		text_add_note(taking->note,
-			"no header lists all sources, so the rows are assigned to the validators in order, starting with `%s`",
+			"the matrix is not labelled with the names of the sources, so its rows are assigned to them in order, "
+			"starting with `%s`",
 			excerpt(taking->request->sources->names[0]).text);
 	}
 	for (uint32_t i = 0; i < taking->table->n_rows; i++) {

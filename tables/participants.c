@@ -97,9 +97,9 @@ static bool copy_role(struct table_input *input, const struct csv_table *table, 
 /* Names the columns and the number of rows that were read. */
 static void tell_taken(struct table_input *input, const struct csv_table *table, const size_t *taken, size_t n)
 {
-	fprintf(input->notes, "synod: note: %s: taken: ", table_input_name(input));
+	fprintf(input->notes, "synod: note: %s: using ", table_input_name(input));
 	if (table->column_names == NULL) {
-		fprintf(input->notes, "no header, %zu column%s", n, n == 1 ? "" : "s");
+		fprintf(input->notes, "%zu column%s without a header", n, n == 1 ? "" : "s");
 	}
 	for (size_t i = 0; table->column_names != NULL && i < n && i < 8; i++) {
 		fprintf(
@@ -109,8 +109,8 @@ static void tell_taken(struct table_input *input, const struct csv_table *table,
 	for (size_t i = 0; i < 2 * table->n_rows && commas; i++) {
 		commas = floor(table->cells[i]) == table->cells[i];
 	}
-	fprintf(input->notes, "%s, %zu row%s%s\n", table->column_names != NULL && n > 8 ? ", ..." : "", table->n_rows,
-		table->n_rows == 1 ? "" : "s", commas ? "; decimal commas must be points" : "");
+	fprintf(input->notes, "%s (%zu row%s)%s\n", table->column_names != NULL && n > 8 ? ", ..." : "", table->n_rows,
+		table->n_rows == 1 ? "" : "s", commas ? "; if the commas are decimal commas, replace them with points" : "");
 }
 
 /* --- Rules that know senders --- */
@@ -267,15 +267,18 @@ static void note_unused_roles(const struct table_input *input, const struct csv_
 		if (lacks_item && suggests_items && has_series(table, i) &&
 			column_n_different(table, i, &(struct name_list){0}, 1) > 1) {
 			table_input_note(input,
-				"rows that differ in `%s` are taken together: call this column `item` to decide each item alone", name);
+				"all rows are combined into one decision, although they differ in `%s`. To decide each item "
+				"separately, rename this column to `item`",
+				name);
 		} else if (lacks_sender && column_suggests(table, i, WORDS_ROLE_SOURCE "|" WORDS_EXPORT_SOURCE)) {
 			table_input_note(input,
-				"senders are known by their position in an item, and not by `%s`: call this column `sender` to use it",
+				"senders are identified by the order of an item's rows. To identify them by the column `%s`, rename "
+				"it to `sender`",
 				name);
 		} else if (lacks_truth && column_suggests(table, i, WORDS_ROLE_TRUTH) && !identifies(table, i) &&
 			!cell_is_one_of(name, "truth")) {
 			table_input_note(
-				input, "`%s` is taken for reports: call this column `truth` if it has the true values", name);
+				input, "the column `%s` is read as reports. If it holds the true values, rename it to `truth`", name);
 		}
 	}
 }
@@ -390,7 +393,7 @@ bool participants_read(
 		}
 	}
 	if (!wanted->by_sender && !wanted->by_item && roles[ROLE_ITEM] != SIZE_MAX) {
-		table_input_note(input, "this rule takes the rows of all items together");
+		table_input_note(input, "this rule ignores the items, and combines all rows at once");
 	}
 	for (size_t i = 0; i < table->n_columns; i++) {
 		if (i == score || i == confidence || has_role(roles, i) ||

@@ -88,7 +88,9 @@ static bool numbers_are_names(struct taking *taking, size_t column)
 		return true;
 	}
 	if (!agree) {
-		text_add_note(taking->note, "the numbers under `%s` are positions: call the column `source` if they are names",
+		text_add_note(taking->note,
+			"the numbers under `%s` are read as indices: if they are names of sources, "
+			"rename the column to `source`",
 			excerpt(table->column_names[column]).text);
 	}
 	return false;
@@ -114,7 +116,7 @@ static size_t find_names(struct taking *taking)
 	}
 	if (best == NO_COLUMN && text != NO_COLUMN) {
 		text_add_note(taking->note,
-			"no name under `%s` is that of a source, such as `%s`, so the order of the rows counts",
+			"column `%s` contains no name of a source, such as `%s`, so the rows are assigned to the sources in order",
 			excerpt(table->column_names[text]).text, excerpt(taking->request->sources->names[0]).text);
 	}
 	return best;
@@ -140,7 +142,7 @@ static bool check_rows(struct taking *taking, size_t column, const size_t *rows,
 			taking, "has no row for the source `%s` under `%s`", name.text, excerpt(table->column_names[column]).text);
 	}
 	if (n_others > 0) {
-		text_add_note(taking->note, "left out: %zu row%s no source, first `%s` in %s", n_others,
+		text_add_note(taking->note, "ignoring %zu row%s no known source, such as `%s` in %s", n_others,
 			n_others == 1 ? " that names" : "s that name", other_name.text, row_place(table, other).text);
 	}
 	return true;
@@ -184,7 +186,9 @@ double *taking_numbers_of_sources(struct taking *taking, const size_t *columns, 
 		const uint32_t source = source_in(taking, i / n, columns[i % n]);
 		if (source == NO_NAME) {
 			char room[32];
-			text_add_note(taking->note, "`%s` in %s is no source, so no name in this file stands for one",
+			text_add_note(taking->note,
+				"`%s` in %s is not a source, so none of the names in this file are matched "
+				"with the sources",
 				excerpt(cell_name(table, i / n, columns[i % n], room)).text, row_place(table, i / n).text);
 			return NULL;
 		}

@@ -161,7 +161,7 @@ static bool read_rows(struct time_cells *cells, const struct date_form *form, do
 			return refuse(cells, row, "but either all times or none must have a date");
 		}
 		if (moment.has_zone != first.has_zone && *cells->out->doubt == '\0') {
-			doubt(cells, "only some times under `%s` have a zone, see %s: the others are taken for UTC",
+			doubt(cells, "only some times under `%s` have a time zone (see %s). The others are read as UTC",
 				excerpt(cells->name).text, row_place(cells->table, row).text);
 		}
 		times_s[row] = moment.fraction + (double)(moment.seconds - first.seconds);
@@ -251,11 +251,12 @@ static bool read_numbers(struct time_cells *cells, double *times_s)
 	const char *format = unit == NULL ? format_of_digits(table, column) : NULL;
 	if (format != NULL) {
 		doubt(cells,
-			"the numbers under `%s` are taken for seconds: if they are dates, set `columns: {%s: {type: time, format: \"%s\"}}`",
+			"the numbers under `%s` are read as seconds: if they are dates, set `columns: {%s: {type: time, format: "
+			"\"%s\"}}`",
 			excerpt(cells->name).text, cell_as_yaml(cells->name).text, format);
 	} else if (like_days || like_years) {
 		doubt(cells,
-			"the numbers under `%s` are taken for seconds: if they are %s, set `columns: {%s: {type: time, %s}}`",
+			"the numbers under `%s` are read as seconds: if they are %s, set `columns: {%s: {type: time, %s}}`",
 			excerpt(cells->name).text, like_days ? "a spreadsheet's dates" : "years", cell_as_yaml(cells->name).text,
 			like_days ? "unit: days" : "format: \"%Y\"");
 	}
@@ -289,7 +290,7 @@ static const struct date_form *choose_form(struct time_cells *cells, size_t from
 		}
 		if (row < n_rows) {
 			doubt(cells,
-				"the order of year, month and day under `%s` is taken to be \"%s\", but \"%s\" fits too: set %s",
+				"the order of year, month and day under `%s` is assumed to be \"%s\", but \"%s\" fits too: set %s",
 				excerpt(cells->name).text, rivals[0]->format, rivals[i]->format, cells->key);
 		}
 	}
@@ -321,7 +322,8 @@ static bool read_usual(struct time_cells *cells, double *times_s)
 		cells->plain == NULL) {
 		if (2 * misfit > table->n_rows) {
 			doubt(cells,
-				"the times under `%s` are taken for plain numbers, since that in %s is no date: correct it, or set %s",
+				"the times under `%s` are read as plain numbers, since the one in %s is not a date: correct it, or "
+				"set %s",
 				excerpt(cells->name).text, row_place(table, misfit).text, cells->key);
 		}
 		return read_numbers(cells, times_s);

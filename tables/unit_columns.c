@@ -76,7 +76,8 @@ static void doubt_units(struct csv *csv, size_t i, size_t k, const struct unit_r
 	csv->unreadable[i] = (rows->any_usual && !csv->rows.statement->exact) || in_cells ? doubt : NULL;
 	if (differ && rows->other < n) {
 		doubt = csv_sentence(csv,
-			"column `%s` has numbers in `%s` and in `%s`, see line %u, which are compared as they are: correct the unit, or use only rows of one quantity",
+			"column `%s` mixes the units `%s` and `%s` (see line %u), but its numbers are compared without "
+			"conversion. Correct the unit, or use only rows of one quantity",
 			excerpt(typed->written).text, excerpt(csv->texts[k][rows->first]).text, excerpt(csv->texts[k][row]).text,
 			csv->first[row].line);
 	}
@@ -150,8 +151,10 @@ static void convert_other_numbers(struct csv *csv, size_t i, size_t k)
 		}
 		typed->doubt = csv_sentence(csv,
 			shares
-				? "column `%s` is converted by `%s`, as `%s` is: if that is wrong, state its `type` in `columns`"
-				: "column `%s` is not converted, since `%s` belongs only to `%s`: put a column of units behind it too, or state its `type` in `columns` if it needs none",
+				? "column `%s` is converted with the units in `%s`, just like column `%s`. If that is wrong, set its "
+				  "`type` in `columns`"
+				: "column `%s` is not converted, since the units in `%s` apply only to column `%s`. Put a column of "
+				  "units after it too, or set its `type` in `columns` if it needs no unit",
 			excerpt(typed->written).text, excerpt(csv->typed[k].written).text, excerpt(csv->typed[i].written).text);
 	}
 }
@@ -229,7 +232,8 @@ static void doubt_unused_units(struct csv *csv, size_t k)
 		if (typed->type == TYPE_NUMBER && typed->unit == NULL && typed->doubt == NULL &&
 			!heading_identifies(&heading) && !column_is_stated(csv->table, i, TYPE_NUMBER)) {
 			typed->doubt = csv_sentence(csv,
-				"the numbers of `%s` are compared as they are, although `%s` has the units `%s` and `%s`: convert them, or state their `type` in `columns` if they need no unit",
+				"the numbers of `%s` are not converted, although column `%s` lists the units `%s` and `%s`. Convert "
+				"the numbers yourself, or set their `type` in `columns` if they need no unit",
 				excerpt(typed->written).text, excerpt(csv->typed[k].written).text, excerpt(two[0]).text,
 				excerpt(two[1]).text);
 		}

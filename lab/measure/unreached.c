@@ -18,7 +18,7 @@
 #include <string.h>
 
 #define RAMP_REACHED .95 /* share of its length; the time of the last item is random */
-#define RUN_LONGER "Lower it, or run longer"
+#define RUN_LONGER "Lower this key, or run longer"
 
 static void note(const struct lab *lab, const char *key, const char *stated, const char *ending)
 {
@@ -103,7 +103,7 @@ static bool note_value(const struct owner *owner, const struct param *param, dou
 		if (value < n_rounds || training_of(lab) == NULL) {
 			return false;
 		}
-		note(lab, key.text, PHRASE("round %g, from 0", value),
+		note(lab, key.text, PHRASE("round %g, counted from 0", value),
 			PHRASE("the training had %.0f rounds. " RUN_LONGER, n_rounds));
 		return true;
 	}
@@ -214,12 +214,13 @@ static void note_rounds(const struct lab *lab, const struct training_work *train
 	if (n >= training->n_rounds) {
 		const bool is_stop_stated = items == INT64_MAX ? is_default : items != STOP_ITEMS_DEFAULT;
 		if (is_stop_stated) {
-			note_stop(lab, PHRASE("`workload.rounds` ended the training after %.0f rounds. Raise that key", rounds));
+			note_stop(
+				lab, PHRASE("`workload.rounds` ended the training after %.0f rounds. Raise `workload.rounds`", rounds));
 		}
 	} else if (n >= (double)items && (!is_default || has_default_stop(lab)) &&
 		training->n_rounds - n >= number_at(lab, "workload.sessions")) {
 		note(lab, "workload.rounds", PHRASE("%.0f", rounds),
-			PHRASE("`stop.items` ended the training after %.0f of all %.0f rounds. Raise that key", n,
+			PHRASE("`stop.items` ended the training after %.0f of all %.0f rounds. Raise `stop.items`", n,
 				training->n_rounds));
 	}
 }

@@ -40,7 +40,8 @@ void committee_caution(
 	if (tree != NULL && scenario_n_kept(scenario) > 0 && scenario_n_false_reporters(scenario) > 0 &&
 		tree_at(root, "workload.committee.attackers") == NULL) {
 		take(context, "workload.committee", tree->place,
-			"gets true scores even from attackers, which is the best case for this defence. To choose how attackers "
-			"score, set `workload.committee.attackers` to `collude`, `reverse` or `honest`");
+			"assumes by default that attackers on the committee score updates honestly, which is the best case for "
+			"this defence. To choose how they score, set `workload.committee.attackers` to `collude`, `reverse` or "
+			"`honest`");
 	}
 }

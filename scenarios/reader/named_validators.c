@@ -80,7 +80,8 @@ bool names_source(struct reader *reader, const struct tree *value, const struct 
 	const uint32_t source = find(reader, value->text);
 	if (source != NO_NAME && source != number) {
 		diagnostics_warning(reader->diagnostics, value->place,
-			"%s: %s is a position, counted from 0: write `" PREFIX "%s` for the source of this name",
+			"%s: %s is read as a validator's index, counted from 0. Write `" PREFIX
+			"%s` if you mean the source with this name",
 			path_text(path).text, excerpt(value->text).text, excerpt(value->text).text);
 	}
 	return false;

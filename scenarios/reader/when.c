@@ -3,6 +3,7 @@
 #include "lint.h"
 #include "needs.h"
 
+#include "base/note_list.h"
 #include "base/param_kind.h"
 #include "base/text_wrap.h"
 #include "protocols/questions.h"
@@ -125,15 +126,14 @@ static void add_meant_plugin(struct text *out, const struct plugin *plugin, cons
 {
 	char condition[FACT_PHRASE_MAX] = "";
 	facts_visit(&(struct plugin_value){plugin, NULL}, &(struct fact_visitor){keep_condition, condition, phrase});
-	text_add(out, plugin->name);
-	text_add(out, *condition ? " with " : "");
-	text_add(out, condition);
+	text_add(out, PHRASE("`%s`", plugin->name));
+	text_add(out, *condition ? PHRASE(" (with %s)", condition) : "");
 }
 
 void when_add_plugins(struct text *out, const char *when)
 {
 	const struct fact_condition condition = fact_condition_of(when ? when : "");
-	bool any = false;
+	const char *lead = !strcmp(condition.article, "no") ? ". This is not the case if " : ". This is the case if ";
 	for (const struct part_kind *kind = part_kinds; condition.phrase && !strstr(when, " or ") && kind->key; kind++) {
 		size_t n = 0;
 		for (const struct plugin *const *plugin = kind->registry->plugins; *plugin && is_subject(&condition, kind);
@@ -142,15 +142,14 @@ void when_add_plugins(struct text *out, const char *when)
 				continue;
 			}
 			if (n++ == 0) {
-				text_add(out, any ? "; " : " (parts that do: ");
-				text_add(out, kind->key);
+				text_add(out, PHRASE("%s`%s` is ", lead, kind->key));
+				lead = ", or if ";
+			} else {
+				text_add(out, " or ");
 			}
-			text_add(out, n == 1 ? " " : ", ");
 			add_meant_plugin(out, *plugin, condition.phrase);
-			any = true;
 		}
 	}
-	text_add(out, any ? ")" : "");
 }
 
 /* Does `KEY OP VALUES` or a condition on facts hold? `out` says it in words, "`protocol.reads` is `lease`". */
@@ -205,7 +204,7 @@ static bool any_holds(const struct judge *judge, const struct param *table, cons
 	for (size_t n = 0; when != NULL; n = strlen(out)) {
 		const char *end = strstr(when, OR);
 		snprintf(one, sizeof(one), "%.*s", end ? (int)(end - when) : (int)strlen(when), when);
-		n += (size_t)snprintf(out + n, size - n, "%s", n > 0 ? OR : "");
+		n += (size_t)snprintf(out + n, size - n, "%s", n > 0 ? ", or if " : "");
 		any |= condition_holds(judge, table, settings, path, one, out + n, size - n);
 		when = end ? end + strlen(OR) : NULL;
 	}

@@ -19,7 +19,7 @@ struct found_param when_find(const struct scenario *scenario, const struct param
 /* `out` says the condition in words: "protocol.reads is lease". */
 bool when_holds(const struct scenario *scenario, const struct param *table, const void *settings,
 	const struct key_path *path, const char *when, char *out, size_t size);
-/* Adds the plugins that a condition on facts means: " (aggregator: pyth, lua; scorer: lua)". */
+/* Adds the plugins that a condition on facts means: ". This is the case if `aggregator` is `pyth` or `lua`". */
 void when_add_plugins(struct text *out, const char *when);
 
 #endif

@@ -181,5 +181,5 @@ const struct fault fault_asynchrony = {
 		.summary = "an adversary holds back each leader's messages until the next leader takes over",
 		.facts = "needs a leader if schedule = against-leaders, delays messages", .finish = fault_finish_window},
 	.schedule = schedule,
-	.idle_reason = "it held no message, because no victim was known or the victim sent none",
+	.idle_reason = "it found no validator to target, or its target sent no message",
 };

@@ -103,5 +103,5 @@ const struct fault fault_churn = {
 		.finish = fault_finish_window, .when = "network.topology != full",
 		.facts = "replaces links, loses messages, works with one replica"},
 	.schedule = schedule,
-	.idle_reason = "the topology allowed no exchange of links",
+	.idle_reason = "no links of the topology could be rewired",
 };

@@ -214,7 +214,7 @@ static uint64_t n_without_contributions(const struct treasury *treasury)
 static void report_unpaid(
 	struct outside *outside, const struct treasury_client *client, const struct treasury *treasury)
 {
-	char text[200] = "";
+	char text[400] = "";
 	size_t at = 0, n = (size_t)treasury->settings->sessions;
 	for (size_t s = 0, end; s < n && at < sizeof(text); s = end) {
 		const struct session_failure *why = &client->failures[s];
@@ -234,9 +234,10 @@ static void report_unpaid(
 		if (at < sizeof(text)) {
 			length = why->reject == TREASURY_FINE
 				? snprintf(text + at, sizeof(text) - at,
-					  " were not paid: `%s` was not confirmed within submit.confirm_timeout", why->kind)
-				: snprintf(text + at, sizeof(text) - at, " were not paid: `%s` was refused (%s)", why->kind,
-					  app_treasury.rejects[why->reject]);
+					  " were not paid: the transaction `%s` was not confirmed within `submit.confirm_timeout`",
+					  why->kind)
+				: snprintf(text + at, sizeof(text) - at, " were not paid: the transaction `%s` was refused (%s)",
+					  why->kind, app_treasury.rejects[why->reject]);
 			at += (size_t)length;
 		}
 	}
@@ -261,9 +262,9 @@ static void report_unpaid(
 	} else if (n_idle > 0) {
 		outside_add_note(outside,
 			NOTE("unpaid-rewards", PHRASE(SESSIONS, (size_t)n_idle, n),
-				"had no accepted or rejected contribution, so validators were paid just for taking part. These "
-				"rewards say nothing about the quality of their work. Check whether items were decided in these "
-				"sessions"));
+				"paid validators just for taking part, because no work was evaluated in these payment periods. The "
+				"rewards therefore say nothing about the quality of the work. Check whether any items were decided "
+				"in these periods"));
 	}
 }
 

@@ -211,10 +211,15 @@ static void note_lonely_reports(struct table_reader *reader, uint32_t n_sources)
 		advice = "name the column of the items in `item`, or set `time` and `window`";
 	}
 	if (n_sources > 1 && n_several == 0) {
-		reader_note(reader, "no item has two reports, so one source decides each item alone: %s", advice);
+		reader_note(reader,
+			"no item has more than one report, so there is nothing to aggregate. To group the "
+			"reports, %s",
+			advice);
 	} else if (n_sources > 1 && data->timed && n_alone > n_several) {
-		reader_note(reader, "%zu of %zu items have only one report, which decides alone: %s", n_alone,
-			n_alone + n_several, advice);
+		reader_note(reader,
+			"%zu of %zu items have only one report, so there is nothing to aggregate. To group the "
+			"reports, %s",
+			n_alone, n_alone + n_several, advice);
 	}
 }
 

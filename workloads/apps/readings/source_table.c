@@ -71,8 +71,8 @@ static void note_other_scales(struct source_reader *own)
 	}
 	if (n > 0) {
 		reader_note(reader,
-			"%s %s on another scale than `%s`: if that is no source, name the sources in `sources`, or set `target` for "
-			"a table of features",
+			"%s %s on a different scale from `%s`. List the real sources in `sources`, or set `target` if the "
+			"columns are features",
 			reader_some_names(names, n).text, n == 1 ? "is" : "are",
 			excerpt(reader->table->column_names[typical]).text);
 	}
@@ -107,7 +107,7 @@ static void note_left_out(struct source_reader *own)
 		}
 	}
 	if (n > 0) {
-		reader_note(reader, "taken for identifiers or %s, unless `sources` names them: %s",
+		reader_note(reader, "ignoring columns that look like identifiers or %s, unless you list them in `sources`: %s",
 			content == CONTENT_NUMBERS ? "text" : "numbers", reader_some_names(names, n).text);
 	}
 }
@@ -172,7 +172,7 @@ static void note_truth_among_sources(const struct source_reader *own)
 	for (size_t i = 0; i < own->n_columns && own->n_columns > 1 && lacks_truth; i++) {
 		if (column_suggests(reader->table, own->reports[i], WORDS_ROLE_TRUTH)) {
 			reader_note(reader,
-				"`%s` is taken for a source: name it in `truth` if it has the true values, or else set `truth: none`",
+				"`%s` is read as a source. If it holds the true values, name it in `truth`, or else set `truth: none`",
 				excerpt(reader->table->column_names[own->reports[i]]).text);
 			return;
 		}
@@ -351,14 +351,14 @@ static void choose_unit(struct source_reader *own, const struct table_column *tr
 	own->truth_unit = truth == NULL ? NULL : common_unit_from(unit, truth);
 	if (unit->odd != SIZE_MAX) {
 		reader_note(reader,
-			"`%s` has %s and `%s` has %s, and their numbers are compared as they are: state each `unit` in `columns`",
+			"`%s` has %s and `%s` has %s, but are compared without conversion. Set each `unit` in `columns`",
 			excerpt(all[unit->first].written).text, excerpt(all[unit->first].unit_text).text,
 			excerpt(all[unit->odd].written).text, excerpt(unit_for_people(&all[unit->odd])).text);
 	}
 	const struct heading_unit *label = reader->keys->unit == NULL ? NULL : unit_spelled(reader->keys->unit);
 	if (label != NULL && unit->unit != NULL && unit->unit->dimension != UNIT_OTHER && unit->odd == SIZE_MAX &&
 		(!units_agree(label, unit->unit) || unit_convert(1, label, unit->unit) != 1)) {
-		reader_note(reader, "the numbers are in %s, and `unit: %s` does not convert them: correct or remove it",
+		reader_note(reader, "the numbers are in %s, and `unit: %s` does not convert them. Correct or remove this key",
 			excerpt(unit->text).text, excerpt(reader->keys->unit).text);
 	}
 	/* Words that differ are labels, and an ending is only a guess. */
@@ -689,8 +689,8 @@ static bool read_truth_file(struct source_reader *own, const struct truth_keys *
 		n_matched++;
 	}
 	if (n_matched > 0 && n_matched < file->n_rows) {
-		reader_note(
-			reader, "left out: %zu rows of `truth_file` whose items have no row in the data", file->n_rows - n_matched);
+		reader_note(reader, "ignoring %zu rows of `truth_file`, because their items do not occur in the data",
+			file->n_rows - n_matched);
 	}
 	own->n_matched = n_matched;
 	return n_matched > 0 ||
@@ -722,8 +722,8 @@ static void describe(struct source_reader *own)
 static void note_replaced(struct table_reader *reader, const struct replaced *replaced, const char *what)
 {
 	if (replaced->n > 0) {
-		reader_note(reader, "%zu row%s %s, first in line %u: the last row counts", replaced->n,
-			replaced->n == 1 ? " has" : "s have", what, replaced->first_line);
+		reader_note(reader, "%zu row%s %s, the first in line %u. Where rows conflict, the last one is used",
+			replaced->n, replaced->n == 1 ? " has" : "s have", what, replaced->first_line);
 	}
 }
 
@@ -782,13 +782,13 @@ bool sources_read(struct table_reader *reader)
 		tell_truth_file(&own, &keys, truth);
 	}
 	note_replaced(reader, &own.reports_replaced, "a second report of a source for the same item");
-	note_replaced(reader, &own.truths_replaced, "another truth than an earlier row of the same item");
-	note_replaced(reader, &own.times_replaced, "another time than an earlier row of the same item");
+	note_replaced(reader, &own.truths_replaced, "a different true value from an earlier row of the same item");
+	note_replaced(reader, &own.times_replaced, "a different time from an earlier row of the same item");
 	describe(&own);
 	if (has_probabilities && own.sources.n == 1 && !reader->row_is_report && reader->keys->sources.n == 0) {
 		reader_note(reader,
-			"the table has only the source `%s`, and each row is an item: set `source` and `item` if each row has one report, "
-			"or else name this source in `sources`",
+			"the table has only the source `%s`, and each row is read as one item. If the rows come from different "
+			"sources, set `source` and `item`. Otherwise, list this source in `sources`",
 			excerpt(own.sources.names[0]).text);
 	}
 	if (reader->has_classes && !has_probabilities) {

@@ -42,7 +42,9 @@ void reader_note_spellings(
 	}
 	const uint32_t second = classes_find_same(bare, names->n, true, same);
 	if (second < names->n && !table_column(reader->table, column).literal) {
-		reader_note(reader, "column `%s`: `%s` and `%s` count as two %s: spell them alike if they are one",
+		reader_note(reader,
+			"column `%s`: `%s` and `%s` are treated as different %s. If they mean the same, spell "
+			"them the same way",
 			excerpt(reader->table->column_names[column]).text, excerpt(names->names[same[second]]).text,
 			excerpt(names->names[second]).text, plural);
 	}
@@ -124,13 +126,14 @@ void reader_note_other_labels(struct table_reader *reader, size_t truth, const u
 	}
 	if (of_data != NO_COLUMN) {
 		reader_note(reader,
-			"the rows of `truth_file` are joined by position, although its `%s` differs from `%s` in line %u: to join "
-			"them by these, give both columns one name, and set `item` to it",
+			"the rows of `truth_file` are matched with the data by position, although its column `%s` differs from "
+			"the data's `%s` in line %u. To match the rows by these columns, give both the same name, and set `item` "
+			"to that name",
 			excerpt(file->column_names[of_file]).text, excerpt(table->column_names[of_data]).text, file->lines[row]);
 	} else if (unnamed_labels_differ(reader, truth, first_rows)) {
 		reader_note(reader,
-			"the rows of `truth_file` are joined by position, although the labels of the two tables differ: to "
-			"join them by these, give both columns one name, and set `item` to it");
+			"the rows of `truth_file` are matched with the data by position, although their row labels differ. To "
+			"match the rows by label, give both label columns the same name, and set `item` to that name");
 	}
 }
 
@@ -146,7 +149,7 @@ void reader_note_truth_scale(struct table_reader *reader, size_t truth, size_t r
 		const struct table_column *with = truth_has_unit ? &of_truth : &of_report;
 		const struct table_column *without = truth_has_unit ? &of_report : &of_truth;
 		reader_note(reader,
-			"`%s` is in %s, but `%s` has no unit and is on another scale: state each `unit` in `columns`",
+			"`%s` is in %s, but `%s` has no unit and is on a different scale. Set the `unit` of each in `columns`",
 			excerpt(with->written).text, excerpt(with->unit_text).text, excerpt(without->written).text);
 	}
 }
@@ -176,11 +179,13 @@ void reader_note_foreign_classes(struct table_reader *reader, size_t n_values, b
 	}
 	if (has_truth && !any) {
 		reader_note(reader,
-			"no source reports a class of the truth, so every decision is wrong: the truth has `%s`, and a source `%s`",
+			"the reports and the true values have no class in common, so every decision is wrong. For example, one "
+			"true value is `%s`, and one report is `%s`",
 			excerpt(data->class_names[a_truth]).text, excerpt(data->class_names[(uint32_t)data->values[0]]).text);
 	} else if (has_truth && n > 0 && each_source) {
 		reader_note(reader,
-			"%s never report%s a class of the truth: if that is no source, name the sources in `sources`",
+			"%s never report%s any class that occurs among the true values. If not all columns are sources, list the "
+			"real ones in `sources`",
 			reader_some_names(names, n).text, n == 1 ? "s" : "");
 	}
 }
@@ -199,7 +204,8 @@ void reader_note_untrained_classes(struct table_reader *reader)
 		trained[class] = true;
 	}
 	if (n > 0) {
-		reader_note(reader, "the %zu training rows lack the class%s %s, which a model therefore cannot learn: %s",
+		reader_note(reader,
+			"the %zu training rows have no example of the class%s %s. A model cannot learn such a class, so %s",
 			data->n_training, n == 1 ? "" : "es", reader_some_names(names, n).text,
 			data->timed ? "raise `training`" : "set `shuffle: on` if the table is sorted");
 	}
@@ -224,13 +230,17 @@ void reader_note_sentinel(struct table_reader *reader, size_t truth)
 		}
 		const struct excerpt name = excerpt(reader->table->column_names[i]);
 		if (has_minus_one(reader, i, truth)) {
-			reader_note(
-				reader, "`%s` has -1, which the truth never has: if this is no value, set `missing: -1`", name.text);
+			reader_note(reader,
+				"`%s` contains -1, but the true values never do. If -1 marks a missing value, set `missing: "
+				"-1`",
+				name.text);
 			return;
 		}
 		const double value = use->as_names ? NAN : column_sentinel(reader->table, i, &reader->profiles[i]);
 		if (!isnan(value)) {
-			reader_note(reader, "`%s` has %.15g far from its other values: if this is no value, set `missing: %.15g`",
+			reader_note(reader,
+				"`%s` contains %.15g, which is far from its other values. If this marks a missing "
+				"value, set `missing: %.15g`",
 				name.text, value, value);
 			return;
 		}
@@ -251,7 +261,8 @@ static void note_unused_units(struct table_reader *reader)
 			cell_is_one_of(column.written, "unit|units") && !told &&
 			unit_spelled(cell_name(table, 0, i, room)) != NULL && column_n_different(table, i, &none, 1) > 1) {
 			reader_note(reader,
-				"the units under `%s` differ, but convert nothing: put this column right behind its numbers, and write no unit into their heading",
+				"the column `%s` has different units, but no numbers are converted. To convert them, put this column "
+				"directly after the numbers, and remove any unit from their heading",
 				column.written);
 		}
 	}

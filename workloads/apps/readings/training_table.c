@@ -20,7 +20,8 @@ static void copy_features(struct table_reader *reader, const struct csv_table *o
 			n_tried++;
 		}
 		if (n_tried == n) {
-			reader_note(reader, "the model ignores `%s`, which no row of `data` has", excerpt(name).text);
+			reader_note(
+				reader, "the model ignores `%s`, because it does not occur in any row of `data`", excerpt(name).text);
 			continue;
 		}
 		for (size_t i = 0; i < data->n_rows; i++) {

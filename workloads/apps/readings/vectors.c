@@ -194,7 +194,9 @@ static bool join(struct table_reader *reader, uint32_t n_dims)
 	joining.n_values = arena_array(scratch, uint32_t, n);
 	join_values(&joining);
 	if (joining.n_empty_parts > 0) {
-		reader_note(reader, "%zu row%s no report: `row_mae` leaves out such rows, and `mae` their vectors",
+		reader_note(reader,
+			"%zu row%s no report. `row_mae` omits such rows, and `mae` omits the vectors that "
+			"contain them",
 			joining.n_empty_parts, joining.n_empty_parts == 1 ? " has" : "s have");
 	}
 	return true;
