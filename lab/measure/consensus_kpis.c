@@ -23,10 +23,9 @@ const struct kpi_table agreement_kpis = {
 		(const struct kpi[]){
 			{KPI(TIME, "commit_mean_s", "mean time until n-f validators commit", commit_mean), .repeats = KPI_REDUNDANT,
 				.shown = {.heading = "commit ms", .scale = 1e3, .decimals = 3},
-				.help =
-					"mean time from a proposal until n-f validators have committed it. If fewer are running, but enough "
-					"to make progress, the time ends when all of those have committed. Commits after the run's last "
-					"answer are ignored, unless there is no earlier commit"},
+				.help = "mean time from a proposal until n-f validators have committed it. If fewer validators are "
+						"running, the time is measured until all of them have committed it. Commits after the last "
+						"answer to a client are ignored, unless the run has no earlier ones"},
 			{KPI(TIME, "commit_p50_s", "median time until n-f validators commit", commit_p50), .repeats = KPI_REDUNDANT,
 				.help = "median time from a proposal to its commit, measured as for `commit_mean_s`"},
 			{KPI(TIME, "commit_p99_s", "time until n-f commit, 99th percentile", commit_p99), .repeats = KPI_REDUNDANT,

@@ -375,18 +375,19 @@ static const struct kpi kpis[] = {
 		.importance = KPI_OUTCOME, .traits = KPI_OF_SYSTEM, .view = VIEW_CLIENTS,
 		.shown = {.heading = "changed", .decimals = 4},
 		.help = "fraction of answers that later changed or were lost, excluding the `warmup`. Each accepted answer "
-				"is compared with the final state of the validator that gave it or, if that one is down or does not "
-				"have it, of the next running validator that does. The compared value is the log position for "
-				"`requests`, the key's version and value for `kv`, the balance for `ledger`, and the mean of the "
-				"components for a vector. It is 0 for a safe run of a protocol with deterministic finality, and "
-				"undefined for other protocols that are not eventually consistent"},
+				"is compared with the final state of the validator that gave it. If that validator is down or does "
+				"not have the result, the next running validator that has it is used. The compared value is the log "
+				"position for `requests`, the key's version and value for `kv`, the balance for `ledger`, and the "
+				"mean of the components for a vector. The KPI is meant for eventually consistent protocols. It is 0 "
+				"for a safe run of a protocol with deterministic finality, and undefined for other protocols"},
 	{KPI(TIME, "convergence_s", "time to converge", convergence), .since = RELEASE(0, 8), .covers = COVERS_EVENTS,
 		.event = &agreement, .traits = KPI_OF_OUTAGES, .importance = KPI_SERVICE,
 		.shown = {.heading = "converged ms", .scale = 1e3, .decimals = 1}, .shown_with = "fault_end_s",
 		.help = "longest time that replicas took to converge after a fault. It lasts from the end of the fault until "
 				"all honest, running validators have executed the same set of earlier transactions. If another "
-				"partition or cut ends in the meantime, the time is measured from its end. Only for the protocol "
-				"`eventual`, and for protocols with deterministic finality in the same sweep"},
+				"partition or cut ends in the meantime, the time is measured from its end. It is measured for the "
+				"protocol `eventual`. If a sweep includes `eventual`, it is also measured for protocols with "
+				"deterministic finality"},
 	{KPI(SHARE, "weaker_guarantee", "runs with a weaker guarantee", weaker_guarantee), .since = RELEASE(0, 8),
 		.share_of = SHARE_OF_RUNS, .covers = COVERS_ALL, .view = VIEW_CLIENTS,
 		.help = "1 if clients saw a consistency anomaly that the protocol `eventual` permits, such as a violation of "

@@ -24,9 +24,10 @@ const struct kpi_table rarity_kpis = {
 			{KPI(SHARE, "rare_reached", "progress towards the rare event", reached), .covers = COVERS_ALL,
 				.neither_is_better = true,
 				.help =
-					"how close the simulation came to the rare event (`rare.event`), from 0 to 1. This is the lowest "
-					"progress among the runs in the last stage of multilevel splitting. A value below 1 means that the "
-					"event never happened, so raise `rare.runs` or choose a more likely event"},
+					"how close the simulation came to the rare event (`rare.event`), from 0 to 1. Multilevel "
+					"splitting moves a set of runs towards the event in stages, and this KPI describes the run that "
+					"was farthest from it in the last stage. A value below 1 means that the event never happened, so "
+					"raise `rare.runs` or choose a more likely event"},
 			{0}},
 	.view = VIEW_RUN,
 };

@@ -179,49 +179,48 @@ const struct kpi_table gasper_kpis[] = {
 				.shown = {.heading = "votes", .decimals = 4, .not_zero = true},
 				.help = "fraction of the expected votes (attestations) that the longest chain includes and counts "
 						"towards its checkpoints. A vote is expected if it was due before the chain's last block. "
-						"Measured only if `protocol.keys` is set in `gasper`"},
+						"Measured only for the protocol `gasper`, and only if `protocol.keys` is above 0"},
 			{KPI(TIME, "block_delay_p50_s", "median delay of blocks", block_delay_p50),
-				.help =
-					"median propagation delay of a block, from its publication until another node has it. Only with "
-					"Gasper's parameter `keys`"},
+				.help = "median propagation delay of a block, from its publication until another node has it. Measured "
+						"only for the protocol `gasper`, and only if `protocol.keys` is above 0"},
 			{KPI(TIME, "block_delay_p95_s", "95th percentile of the delay of blocks", block_delay_p95),
 				.shown = {.heading = "block p95 s", .decimals = 3, .not_zero = true},
 				.help =
 					"95th percentile of a block's propagation delay, from its publication until another node has it. "
-					"Only with Gasper's parameter `keys`"},
+					"Measured only for the protocol `gasper`, and only if `protocol.keys` is above 0"},
 			{KPI(TIME, "block_arrival_p95_s", "95th percentile of the arrival of blocks", block_arrival_p95),
-				.help =
-					"95th percentile of a block's arrival time at a node, measured from the start of its slot. Only with "
-					"Gasper's parameter `keys`"},
+				.help = "95th percentile of a block's arrival time at a node, measured from the start of its slot. "
+						"Measured only for the protocol `gasper`, and only if `protocol.keys` is above 0"},
 			{KPI(TIME, "attestation_delay_mean_s", "mean delay of attestations", attestation_delay_mean),
 				.shown = {.heading = "vote s", .decimals = 3, .not_zero = true},
 				.help =
-					"mean propagation delay of an attestation, from its publication until another node of its subnet has "
-					"it. Only with Gasper's parameter `keys`"},
+					"mean propagation delay of an attestation, from its publication until another node of its subnet "
+					"has it. Measured only for the protocol `gasper`, and only if `protocol.keys` is above 0"},
 			{KPI(TIME, "attestation_delay_p95_s", "95th percentile of the delay of attestations",
 				 attestation_delay_p95),
 				.help =
-					"95th percentile of an attestation's propagation delay, from its publication until another node of "
-					"its subnet has it. Only with Gasper's parameter `keys`"},
+					"95th percentile of an attestation's propagation delay, from its publication until another node "
+					"of its subnet has it. Measured only for the protocol `gasper`, and only if `protocol.keys` is "
+					"above 0"},
 			{KPI(TIME, "attestation_arrival_p95_s", "95th percentile of the arrival of attestations",
 				 attestation_arrival_p95),
-				.help =
-					"95th percentile of an attestation's arrival time at a node of its subnet, measured from the start "
-					"of the slot. Only with Gasper's parameter `keys`"},
+				.help = "95th percentile of an attestation's arrival time at a node of its subnet, measured from the "
+						"start of the slot. Measured only for the protocol `gasper`, and only if `protocol.keys` is "
+						"above 0"},
 			{KPI(TIME, "aggregate_arrival_p95_s", "95th percentile of the arrival of aggregates",
 				 aggregate_arrival_p95),
-				.help =
-					"95th percentile of the arrival time of an aggregated attestation at a node, measured from the start "
-					"of the slot. Only with Gasper's parameter `keys`"},
+				.help = "95th percentile of the arrival time of an aggregated attestation at a node, measured from the "
+						"start of the slot. Measured only for the protocol `gasper`, and only if `protocol.keys` is "
+						"above 0"},
 			{KPI(SHARE, "attestation_reach", "reach of attestations", attestation_reach), .traits = KPI_OF_SYSTEM,
 				.more_is_better = true,
 				.help =
-					"mean fraction of nodes that an attestation reached by the end of the run, out of the other nodes of "
-					"its subnet. Only with Gasper's parameter `keys`"},
+					"mean fraction of a subnet's other nodes that had received an attestation by the end of the run. "
+					"Measured only for the protocol `gasper`, and only if `protocol.keys` is above 0"},
 			{KPI(SHARE, "aggregate_reach", "reach of aggregates", aggregate_reach), .traits = KPI_OF_SYSTEM,
 				.more_is_better = true,
-				.help = "mean fraction of nodes reached by an aggregated attestation by the end of the run. Only with "
-						"Gasper's parameter `keys`"},
+				.help = "mean fraction of nodes that had received an aggregated attestation by the end of the run. "
+						"Measured only for the protocol `gasper`, and only if `protocol.keys` is above 0"},
 			{0}},
 		.view = VIEW_HONEST,
 	},

@@ -45,8 +45,8 @@ static const struct param params[] = {
 		"type in one view). It does so by cutting off the step's first sender, or the few validators that "
 		"received the step. Validators that it had cut off earlier may then be reconnected"),
 	SHARE("deciders", deciders, "0",
-		"probability that the first validator to reply to a request is cut off right afterwards, for one or "
-		"more periods of `timeout`"),
+		"probability that a validator is cut off just after it has sent the first reply to a request. It stays cut "
+		"off for one or more times the length of `timeout`"),
 	SHARE("late", late, "0", "fraction of the disturbances in which messages are delayed instead of lost"),
 	SHARE("restarts", restarts, "0",
 		"probability that validators crash and restart just after sending the messages of a protocol step, "
@@ -58,8 +58,8 @@ static const struct param params[] = {
 				"receiver is disturbed independently"},
 	{PARAM(INT, "variant", struct fault_chaos, variant), RANGE(0, 1e9), .fallback = "0",
 		.help = "additional random seed for this fault. Change it to get different disturbances without changing the "
-				"scenario's `seed`. The fault disturbs some types of message more often than others, and these types "
-				"stay the same within each block of 1000 values, such as 0 to 999"},
+				"scenario's `seed`. The fault disturbs some types of message more often than others. The variants 0 "
+				"to 999 all favour the same types, 1000 to 1999 make a new choice, and so on"},
 	FAULT_WINDOW(struct fault_chaos),
 	PARAM_END,
 };

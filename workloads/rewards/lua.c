@@ -236,12 +236,13 @@ static bool shipped_finish(void *settings, const struct shape *shape, const char
 static const struct param yuma_params[] = {
 	TREASURY_PARAMS,
 	{OWN("kappa", 0, "0.5",
-		 "fraction of the stake that must give a server at least a certain weight. Weights above this "
-		 "consensus level are clipped to it"),
+		 "fraction of the stake that defines the consensus. A server's consensus level is the highest weight that "
+		 "validators with this much stake give it or exceed. Higher weights are clipped to this level"),
 		.flags = PARAM_PERCENT | PARAM_EXCLUDE_MIN, .max = 1},
 	{OWN("penalty", 1, "1",
-		 "how much a validator's bonds (its claims on the servers' rewards) are based on its clipped weights "
-		 "rather than its reported ones, from 0 to 1 (Yuma's beta)"),
+		 "Yuma's beta, which penalises weights above the consensus. A validator's bonds are its claims on the "
+		 "servers' rewards. With 0, they are computed from the weights that it reported, and with 1, from its "
+		 "clipped weights"),
 		.max = 1},
 	{OWN("alpha", 2, "0.1",
 		 "weight of the latest item in the moving average of a validator's bonds, which are its claims on the "

@@ -62,7 +62,9 @@ static const struct column contribution_columns[] = {
 	COLUMN(INT, "session", "", "index of the reward session"),
 	COLUMN(INT, "epoch", "",
 		"index of the epoch (a tick of the clock that validators agree on), counted from the start of the run"),
-	COLUMN(INT, "node", "", "index of the validator, or of the sampled client"),
+	COLUMN(INT, "node", "",
+		"index of the participant. This is a validator, or a client if training uses "
+		"`workload.population`"),
 	COLUMN(INT, "accepted", "", "number of accepted submissions in the epoch"),
 	COLUMN(INT, "rejected", "", "number of rejected submissions"),
 	COLUMN(REAL, "norm", "",
@@ -78,7 +80,9 @@ static const struct column contribution_columns[] = {
 static const struct column reward_columns[] = {
 	COLUMN(INT, "run", "", "index of the run"),
 	COLUMN(INT, "session", "", "index of the reward session"),
-	COLUMN(INT, "node", "", "index of the validator, or of the sampled client"),
+	COLUMN(INT, "node", "",
+		"index of the participant. This is a validator, or a client if training uses "
+		"`workload.population`"),
 	COLUMN(INT, "seconds", "s", "computing time credited to the validator in the session"),
 	COLUMN(INT, "accepted", "", "number of accepted submissions"),
 	COLUMN(INT, "rejected", "", "number of rejected submissions"),

@@ -13,12 +13,13 @@
 		{PARAM(INT, "sessions", struct treasury_settings, sessions), RANGE(1, 1000), .fallback = "1", \
 			.help = "number of reward sessions (payout periods). The run continues until all of them are paid"}, \
 		{PARAM(INT, "epochs", struct treasury_settings, epochs), RANGE(1, 10000), .fallback = "10", \
-			.help = "length of each reward session, in epochs (ticks of the clock that validators agree on)"}, \
+			.help = "length of each payment period (reward session), as a number of clock ticks. The parameter " \
+					"`epoch` sets the length of one tick"}, \
 		EPOCH_PARAM(struct treasury_settings, epoch_ns), \
 		{PARAM(DURATION, "work", struct treasury_settings, work_ns), .max = 1e15, .fallback = "60 s", \
-			.help = "computing time that a validator is credited with for each epoch in which it was present. " \
-					"Contribution scores are proportional to this time and rounded down to whole numbers, so a small " \
-					"value makes them coarse"}, \
+			.help = "computing time credited to a validator for each clock tick in which it was present. Its " \
+					"contribution score, which determines its reward, is proportional to this time. Scores are " \
+					"rounded down to whole numbers, so a small value makes them coarse"}, \
 		{PARAM(CHOICE, "consistency", struct treasury_settings, consistency), .choices = "norm|spread", \
 			.fallback = "norm", .facts = "depends on units if consistency = norm", \
 			.help = "how the norms of a validator's gradients enter its quality score. norm: a larger mean norm is " \
@@ -41,7 +42,7 @@
 			.help = "fraction of a validator's stake that is forfeited to the operator of the reward contract if its " \
 					"contribution score is an outlier"}, \
 		{PARAM(INT, "claim_epochs", struct treasury_settings, claim_epochs), RANGE(1, 1e9), .fallback = "100", \
-			.help = "number of epochs in which validators can claim their rewards once these are calculated. " \
+			.help = "time that validators have to claim their rewards after these are calculated, in clock ticks. " \
 					"Afterwards, the operator may withdraw what is left"}, \
 		{PARAM(DURATION_RANGE, "pause", struct treasury_settings, pause_ns), .flags = PARAM_BEGINS, \
 			.no_limit = {"off", SIM_NEVER}, .fallback = "off", .unit = "s", \
@@ -51,11 +52,12 @@
 					"remaining rewards at the end"}, \
 		{PARAM(NUMBERS, "plan.begins", struct treasury_settings, plan.begins), RANGE(0, 1e6), .flags = PARAM_NONE, \
 			.fallback = "none", \
-			.help = "epoch in which each reward session starts, which allows sessions to overlap; none: they run one " \
-					"after another"}, \
+			.help = "list with the clock tick at which each payment period starts, so that periods can overlap. " \
+					"With `none`, they run one after another"}, \
 		{PARAM(NUMBERS, "plan.epochs", struct treasury_settings, plan.epochs), RANGE(0, 10000), .flags = PARAM_NONE, \
 			.fallback = "none", \
-			.help = "length of each reward session, in epochs; none: all have the length `epochs`"}, \
+			.help = "list with a separate length for each payment period, in clock ticks. With `none`, the " \
+					"parameter `epochs` sets the length of all periods"}, \
 		{PARAM(NUMBERS, "plan.pools", struct treasury_settings, plan.pools), RANGE(0, 1e9), .flags = PARAM_NONE, \
 			.fallback = "none", .unit = "ether", \
 			.help = "reward pool of each session; none: all have the amount `pool`"}, \

@@ -55,8 +55,9 @@
 		CLIENT_TIMEOUT_PARAM, \
 			.help = "time that a client waits for a reply before it retransmits its request, also to other " \
 					"validators. The timeout doubles with each retry, and grows if the client's earlier requests " \
-					"were slow. The default (auto) is longer if requests must wait for a slot, a planned pause or " \
-					"earlier requests, or if clients send to all validators at once" \
+					"were slow. synod lengthens the default where requests normally wait longer, for example for " \
+					"the next block or behind earlier requests. It also does so if clients send to all validators " \
+					"at once" \
 	}
 
 #endif

@@ -377,9 +377,8 @@ static const struct param params[] = {
 		"aggregators if `clip`, `reputation` or rewards are used. The server's weights also remain doubles. "
 		"In single precision, class probabilities below 1e-15 are left out of the gradient"),
 	INT("evaluate_every", evaluate_every, 1, 1e6, "1",
-		"number of rounds between evaluations of the model on the test set. The final model is always "
-		"evaluated. A round without an evaluation has NaN in the table `rounds`, and the latest test loss as "
-		"its decided value"),
+		"number of rounds between evaluations of the model on the test set. The final model is always evaluated. For "
+		"the other rounds, the table `rounds` shows NaN, and the latest test loss is recorded as the round's decision"),
 	{PARAM(PLUGIN, "shards", struct fltrain, data.shards), .flags = PARAM_ESSENTIAL, .registry = &spread_registry,
 		.fallback = "equal", .when = "shards_by = none",
 		.help = "how the training samples are partitioned among the nodes, for example IID or non-IID"},
@@ -502,8 +501,7 @@ static const struct param params[] = {
 		.each = offsetof(struct fltrain, computes), .below = "patience * epoch",
 		.help = "time that a node needs to compute a gradient. A node begins its next gradient as soon as it has "
 				"finished the previous one and has received a newer model. If `staleness` is 0 and all nodes need "
-				"the same time, a node also computes a new gradient when a round has reached its quorum without that "
-				"node's gradient"},
+				"the same time, this includes nodes whose gradient came too late for the previous round"},
 	{PARAM(CHOICE, "server", struct fltrain, server), .choices = "replicated|plain", .fallback = "replicated",
 		.facts = "needs a single server if server = plain",
 		.help = "how gradients and models are transferred. replicated: each validator downloads all gradients from "

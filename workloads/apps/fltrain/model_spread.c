@@ -141,14 +141,15 @@ const struct kpi model_spread_kpis[] = {
 	{KPI(SHARE, "accuracy_worst_node", "accuracy of the worst node", accuracy_worst_node), .repeats = "accuracy",
 		.traits = KPI_OF_MODEL, .more_is_better = true, .since = RELEASE(0, 5),
 		.shown = {.heading = "worst node", .decimals = 3}, .shown_with = "rounds_unmixed",
-		.help = "lowest test accuracy of an honest node's final model, among the nodes that `accuracy_mean` covers"},
+		.help = "lowest test accuracy among the final models of the honest nodes that are still running. Only for "
+				"`fltrain` with one session"},
 	{KPI(SHARE, "accuracy_of_mean", "accuracy of the averaged model", accuracy_of_mean), .repeats = KPI_REDUNDANT,
 		.traits = KPI_OF_MODEL, .more_is_better = true, .since = RELEASE(0, 5),
 		.help = "test accuracy of the averaged model, whose weights are the mean of the honest nodes' final models "
-				"(the nodes that `accuracy_mean` covers)"},
+				"(see `accuracy_mean`)"},
 	{KPI(VALUE, "model_distance", "distance from the mean model", model_distance), .traits = KPI_OF_MODEL,
 		.since = RELEASE(0, 5), .shown = {.heading = "distance", .decimals = -3}, .shown_with = "rounds_unmixed",
 		.help = "how far the honest nodes' models are apart: the root mean square of their Euclidean distances from "
-				"their mean, for the nodes that `accuracy_mean` covers"},
+				"their mean. As in `accuracy_mean`, only nodes that are still running are included"},
 	{0},
 };

@@ -228,9 +228,9 @@ static const struct kpi own_kpis[] = {
 	{KPI(VALUE, "jobs_paid", "paid to workers", jobs_paid), .covers = COVERS_ALL, .neither_is_better = true,
 		.unit = "ether", .help = "total amount paid to workers in the `jobs` workload"},
 	{KPI(VALUE, "spoils", "spoils", spoils), .covers = COVERS_ALL, .unit = "ether", .shown = {"spoils", 1, 4, true},
-		.help = "money that dishonest workers gained by cheating in the `jobs` workload. It is the pay for "
-				"worthless, late or missing results, plus what they earned under new identities minus the fees of "
-				"these identities"},
+		.help = "money that dishonest workers gained by cheating in the `jobs` workload. It includes their pay for "
+				"worthless, late or missing results. It also includes what they earned under new identities, after "
+				"registration fees"},
 	{KPI(TIME, "observer_lag_mean_s", "lag of observers", observer_lag), .unit = "s", .shown = {"observer lag s", 1, 2},
 		.shown_with = "observer_lag_mean_s", .view = VIEW_CLIENTS, .event = &(const struct kpi_event){events_overdue},
 		.help = "mean lag of the observers in the `jobs` workload, from the first execution of a contract event at "
@@ -402,8 +402,7 @@ static const struct param params[] = {
 		.help = "whether workers' reputations are used. off: ratings do not change reputations, and failed jobs do "
 				"not exclude a worker from further jobs"},
 	INT("unverify", unverify, 0, REPUTATION_MAX, "300",
-		"reputation below which the market's operator revokes its approval of a worker, which then gets no "
-		"more jobs"),
+		"reputation below which a worker is barred from the market, and gets no more jobs"),
 	FIX("rate_once", rate_once,
 		"on: a job that has been rated accepts no further ratings; off: repeated ratings count too, which "
 		"the attack `re-rate` exploits"),
