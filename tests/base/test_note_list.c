@@ -10,7 +10,7 @@ TEST(only_a_placeholder_with_meaning_makes_a_variant)
 {
 	const struct note_record note = NOTE_ON("gas", "one-replica", "they differ", "3", "`gas`");
 	assert_string_equal(note.text,
-		"they differ at the end, and the KPIs that are read from a single replica describe only validator 3 (`gas`). "
+		"they differ at the end, but some KPIs are measured only at validator 3 (`gas`). "
 		"Other validators may have other values, so do not treat these KPIs as results of the whole system");
 	assert_true(note_concerns(&note, "gas"));
 	assert_string_equal(note.words, NOTE_ON("gas", "one-replica", "they differ", "4", "`gas`").words);

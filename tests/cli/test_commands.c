@@ -439,7 +439,7 @@ TEST(says_what_came_too_late)
 	expect("$SYNOD run small.yaml -q --set 'faults=[{kind: crash, nodes: [1], from: 900 s}]'", 0,
 		"nevertheless makes nodes retransmit messages from the start");
 	expect("$SYNOD run small.yaml -q --set 'attacks=[{kind: equivocate, nodes: [1], from: 900 s}]'", 0,
-		"invariants do not cover them");
+		"exempts them from the invariants");
 	/* What ends the run has taken effect. */
 	expect("$SYNOD run small.yaml -q --set protocol=raft --set "
 		   "'faults=[{kind: crash, nodes: [1, 2], from: 100 ms}]' | grep -c 'never took effect'",

@@ -59,9 +59,8 @@ TEST(more_replications_remove_no_note)
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 4, compute: 1 s, staleness: 2}\n"
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}}\n");
-	expect(
-		"for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | "
-		"grep -c '29 % of the honest contributions (such as reports) were discarded because of the default `workload.quorum` (5)'",
+	expect("for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | grep -c '29 % of "
+		   "the honest reports or other contributions were discarded because of the default `workload.quorum` (5)'",
 		0, "4");
 	expect_named("--kpi accuracy --set 'faults=[{kind: crash, nodes: [5, 6]}]'", ""); /* all of the others count */
 }
@@ -295,9 +294,9 @@ TEST(equal_reports_are_named_instead_of_the_threshold)
 	expect(
 		"(echo truth,a,b,c,d,e,f,g; for i in 1 2 3 4 5 6; do echo 9,8,10,9,9,9,9,9; echo 9,9,9,10,8,9,9,9; done) >d.csv",
 		0, NULL);
-	only_first_says("--set scorer=classifier", "--set scorer=z-score", "most reports were equal");
-	only_first_says("", "--set workload=dimweight --set stop.items=50", "most reports were equal");
-	only_first_says("--set 'membership={kind: suspend, every: 4}'", "--set scorer=none", "most reports were equal");
+	only_first_says("--set scorer=classifier", "--set scorer=z-score", "most reports were identical");
+	only_first_says("", "--set workload=dimweight --set stop.items=50", "most reports were identical");
+	only_first_says("--set 'membership={kind: suspend, every: 4}'", "--set scorer=none", "most reports were identical");
 	expect_named("--kpi mae", "");
 }
 
@@ -311,7 +310,7 @@ TEST(equal_attackers_are_not_blamed_for_a_scorer_without_a_spread)
 		"function score(reports)\n  local scores = {}\n"
 		"  for i, report in ipairs(reports) do scores[i] = report == 10 and 0 or 1 end\n  return scores\nend\n");
 	expect("(echo truth,a,b,c,d,e,f,g; yes 9,8,9,10,9,9,9,7 | head -12) >d.csv", 0, NULL);
-	only_first_says("", "--set scorer=ten.lua", "most reports were equal");
+	only_first_says("", "--set scorer=ten.lua", "most reports were identical");
 }
 
 TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
@@ -353,10 +352,10 @@ TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 {
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: jobs\nstop: {items: 40}\nattacks: [{kind: self-rate, count: 3}]\n");
-	only_first_says("", "--set workload.rate_others=on", "the default `workload.rate_others`");
+	only_first_says("", "--set workload.rate_others=on", "the default value of `workload.rate_others`");
 	only_first_says("--set 'sweep={attacks.0.kind: [self-rate, re-rate]}'",
 		"--set attacks.0.kind=re-rate --set attacks.0.count=0", "`workload.rate_once`");
-	only_first_says("--set attacks.0.kind=whitewash", "--set attacks.0.kind=lazy", "is protected against the attack");
+	only_first_says("--set attacks.0.kind=whitewash", "--set attacks.0.kind=lazy", "cannot do its usual harm");
 	write_file("s.yaml",
 		"validators: 10\nprotocol: raft\nworkload: {kind: readings, data: {kind: walk, noise: 0.5}}\naggregator: mean\n"
 		"attacks: [{kind: targeted, count: 3, offset: 2}]\nstop: {items: 40}\nscorer: reputation\n");

@@ -26,7 +26,7 @@ TEST(variants_take_one_place_and_priority_decides_what_is_dropped)
 	expect("grep -c '^note: some clients never got an answer' said", 0, "1\n");
 	expect("grep -c '^note: attacks.3 ' said", 0, "1\n");
 	expect("grep 'although the attackers' said | grep -c 'cause: .* Also, .*cause: '", 0, "1\n");
-	expect("grep -c 'from a single replica.*with varying details' said", 0, "1\n");
+	expect("grep -c 'measured only at validator.*with varying details' said", 0, "1\n");
 	expect("grep -c 'committee rejected nothing' said", 1, "0\n");
 	expect("$SYNOD show many.h5 --summary --long | grep -c 'committee rejected nothing'", 0, "1\n");
 	expect("$SYNOD show many.h5 --summary | grep -c 'notes of lower priority'", 0, "1\n");
@@ -43,8 +43,8 @@ TEST(each_variant_names_its_own_points)
 	write_file("stall.yaml",
 		"validators: 3\nprotocol: raft\nworkload: requests\nstop: {items: 500}\nliveness_bound: 2 s\n"
 		"faults: [{kind: crash, nodes: [0, 1]}]\nsweep: {stop.time: [never, 5 s]}\n");
-	expect("$SYNOD run stall.yaml -q | grep 'final outage'", 0,
-		"Also, stop.time 5 s: the run stalled, and its final outage is assumed to last until `stop.time`");
+	expect("$SYNOD run stall.yaml -q | grep 'the outage continues'", 0,
+		"Also, stop.time 5 s: the run stalled, and synod assumes that the outage continues until `stop.time`");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);

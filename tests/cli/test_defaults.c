@@ -186,7 +186,7 @@ TEST(sources_may_differ_in_leading_zeros)
 	write_file("d.csv", "item,probe,value,truth\n1,007,1.5,0\n1,7,2.5,0\n1,08,8,0\n");
 	write_file("s.yaml", "protocol: raft\naggregator: mean\nworkload: {kind: readings, data: d.csv, source: probe}\n");
 	expect_mean("mae", "", 4, 1e-9);
-	expect_note("", "count as two sources", true);
+	expect_note("", "are treated as different sources", true);
 	write_file("d.csv", "item,probe,value,truth\n1,007,1.5,0\n1,08,8,0\n");
 	expect_mean("mae", "--set 'workload.sources=[8]'", 8, 1e-9);
 }

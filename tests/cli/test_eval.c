@@ -67,19 +67,19 @@ TEST(tells_headers_from_numbers)
 		refuses(command, "standard input: line 1: column ");
 	}
 	prints("printf 'weight (kg),_x1\n2,3\n' | $SYNOD eval mean - 2> said", "2,3\n");
-	prints("cat said", "synod: note: standard input: taken: columns weight (kg), _x1, 1 row\n");
+	prints("cat said", "synod: note: standard input: using columns weight (kg), _x1 (1 row)\n");
 	prints("printf '2,3,4\\n' | $SYNOD eval mean - 2>&1",
-		"synod: note: standard input: taken: no header, 3 columns, 1 row\n2,3,4\n");
+		"synod: note: standard input: using 3 columns without a header (1 row)\n2,3,4\n");
 	prints("printf '0\\n10\\n' | $SYNOD eval mean - 2>&1",
-		"synod: note: standard input: the first row, 0, is taken for a value, not for a header\n5\n");
+		"synod: note: standard input: the first row, 0, is read as data, and not as a header\n5\n");
 	prints("printf '2,1.5\\n' | $SYNOD eval mean - 2>&1",
-		"synod: note: standard input: taken: no header, 2 columns, 1 row\n2,1.5\n");
+		"synod: note: standard input: using 2 columns without a header (1 row)\n2,1.5\n");
 	prints("printf '0,1\\n1,0\\n' | $SYNOD eval mean - 2>/dev/null", "0.5,0.5\n");
 	refuses(
 		"printf '0,1,2\\n2.5,3,4\\n' | $SYNOD eval mean -", "the numbers 0 to 2 may be values or the columns' names");
 	prints("printf '1,234,567\\n2,345,678\\n' | $SYNOD eval mean -", "1.5,289.5,622.5\n");
 	prints("printf '1,5\\n3,7\\n' | $SYNOD eval mean - 2>&1",
-		"synod: note: standard input: taken: no header, 2 columns, 2 rows; decimal commas must be points\n2,6\n");
+		"synod: note: standard input: using 2 columns without a header (2 rows); if the commas are decimal commas, replace them with points\n2,6\n");
 	prints(
 		"printf 'Node,prediction\\n100,10\\n200,10.1\\n300,9.9\\n400,50\\n500,10\\n' | $SYNOD eval krum - --faulty 1",
 		"10\n");
@@ -88,7 +88,7 @@ TEST(tells_headers_from_numbers)
 		"10\n");
 	prints("printf 'item,x\\na,3\\nb,6\\nMedian,4.5\\n' | $SYNOD eval mean - 2>&1",
 		"synod: note: standard input: line 4 is read as data; if it is a statistic of the rows above, delete it\n"
-		"synod: note: standard input: taken: column x, 3 rows\n4.5\n");
+		"synod: note: standard input: using column x (3 rows)\n4.5\n");
 	prints("printf 'item;x\\na;3\\nb;6\\nc;12\\n;\\nMedian;6\\nMax;12\\n' | $SYNOD eval mean -", "7\n");
 	prints("printf 'agent,prediction\\n100,10\\n200,10.1\\n300,9.9\\n400,50\\n500,10\\n' | $SYNOD eval krum - -f 1",
 		"10\n");

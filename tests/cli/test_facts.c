@@ -75,7 +75,7 @@ TEST(scripts_declare_facts)
 TEST(keys_have_an_effect_if_a_part_reads_them)
 {
 	check("stop: {items: 9}\nworkload: readings\nattacks: [{kind: targeted, count: 1, confidence: 100}]", 0,
-		"it is used only if a part reads confidence (parts that do: scorer ");
+		"it is used only if a part reads confidence. This is the case if `scorer` is ");
 	expect("$SYNOD check s.yaml --set aggregator=pyth 2>&1 | grep note:", 1, NULL);
 }
 
@@ -166,7 +166,7 @@ TEST(a_fraction_of_validators_is_no_fraction_of_the_stake)
 
 TEST(a_note_names_the_table_with_the_scores)
 {
-	check("workload: readings\nrecord: [scores]", 0, "`predictions` has each report's score");
+	check("workload: readings\nrecord: [scores]", 0, "Each report's score is in the table `predictions`");
 }
 
 TEST(a_record_with_too_many_tables_is_refused)

@@ -79,7 +79,7 @@ TEST(faults)
 	only_first_is_idle("protocol: raft\nfaults: [{kind: disk, nodes: [1], wipe: on}@]", "",
 		", {kind: crash, nodes: [1], from: 200 ms, lasts: 10 ms}", "none of them crashed");
 	only_first_is_idle("protocol: raft\nfaults: [{kind: slow-disk, nodes: [1], @}]", "factor: 2", "delay: 1 ms",
-		"it slowed down no disk write (`factor` multiplies `protocol.write_delay`, which is 0 by default)");
+		"its `factor` multiplies `protocol.write_delay`, which is 0 by default, and no disk write was slowed down");
 }
 
 TEST(rules)
@@ -164,9 +164,9 @@ TEST(an_attack_after_the_last_round)
 TEST(scorers_with_too_few_reports)
 {
 	only_first_is_idle("workload: {kind: dimweight, quorum: @}\nscorer: iqr", "3", "4",
-		"scorer (iqr) could not reject any falsified value, however extreme: among 3 or fewer reports");
+		"scorer (iqr) could not reject any falsified value, however extreme. With 3 or fewer reports");
 	/* Among three gradients, z is at most 1.155, and the score at least 0.75. */
-	only_first_is_idle(TRAINING "scorer: {kind: z-score, threshold: @}", "0.74", "0.76", "among 3 or fewer gradients");
+	only_first_is_idle(TRAINING "scorer: {kind: z-score, threshold: @}", "0.74", "0.76", "With 3 or fewer gradients");
 	only_first_is_idle("scorer: {kind: reputation, of: @}", "z-score", "mad", "scorer (reputation) could not reject");
 	only_first_is_idle("scorer: {kind: reputation, of: z-score, evidence: @}", "score", "decision", "could not reject");
 	only_first_is_idle("scorer: {kind: combined, of: [z-score, @]}", "iqr", "isolation", "could not reject");
@@ -174,7 +174,7 @@ TEST(scorers_with_too_few_reports)
 	notes("replications: 2\nscorer: z-score", "could not reject");
 	expect("for i in 0 1; do $SYNOD run s.yaml -q --shard $i/2 -o z$i.h5 >/dev/null; done; "
 		   "$SYNOD merge z0.h5 z1.h5 -o z.h5",
-		0, "among 3 or fewer reports");
+		0, "With 3 or fewer reports");
 }
 
 TEST(rules_without_true_values)
@@ -259,7 +259,7 @@ TEST(deadlines_and_networks_that_mislead_in_training)
 {
 	write_file("s.yaml",
 		"validators: 1\nprotocol: central\nnetwork: {latency: 30 ms}\nworkload: {kind: fltrain, server: plain, population: 20, rounds: 3, patience: 2, answers: {dropout: 0.3, time: 3 s}}\n");
-	only_first_says("run", "workload.patience=40", "as much as one tick early");
+	only_first_says("run", "workload.patience=40", "up to one clock tick early");
 	only_first_says("run", "workload.quorum_share=0.8", "a client drops out");
 	only_first_says("check", "workload.population=none", "does not delay");
 	write_file("s.yaml",
@@ -286,7 +286,7 @@ TEST(items_with_too_few_sources_for_a_liar)
 {
 	write_file("few.csv", "truth,a,b,c,d\n5,5,6,9,\n5,,4,5,9\n");
 	write_file("all.csv", "truth,a,b,c,d\n5,5,6,9,\n5,5,4,5,9\n");
-	const char *wanted = "aggregator (trimmed-mean) removed nothing and took the mean";
+	const char *wanted = "aggregator (trimmed-mean) simply took the mean";
 	only_first_is_idle("workload: {kind: readings, data: @.csv}\naggregator: trimmed-mean", "few", "all", wanted);
 	only_first_is_idle("workload: {kind: readings, data: few.csv}\naggregator: @", "trimmed-mean", "median", wanted);
 }

@@ -177,7 +177,7 @@ TEST(classes_are_voted_by_stake)
 	RUN("a,b,c,d\\nx,y,y,z\\nx,y,z,z\\n", "classes: on", "stakes: [4, 2, 1, 3.5]\\n" keys, "readings", "cut -d, -f15")
 	prints(VOTED("aggregator: {kind: weighted-majority, by_stake: on}"), "x z");
 	prints(VOTED("aggregator: weighted-majority"), "y z");
-	expect("$SYNOD check t.yaml -q", 0, "weighted-majority with by_stake = on");
+	expect("$SYNOD check t.yaml -q", 0, "`weighted-majority` (with by_stake = on)");
 }
 
 TEST(the_bound_by_stake_holds_against_invented_identities_but_not_with_a_scorer)

@@ -81,7 +81,7 @@ TEST(the_last_row_of_a_source_counts)
 	write_file("t.csv", "item,source,value\nx,a,9\ny,a,4.5\nx,b,3\nx,a,1\n");
 	write_file("truth.csv", "item,real\ny,4\nx,1\n");
 	expect_exact(NONE TABLE "truth_file: truth.csv, quorum: n}", "mae", .75);
-	expect("$SYNOD check s.yaml", 0, "1 row has a second report of a source for the same item, first in line 5");
+	expect("$SYNOD check s.yaml", 0, "1 row has a second report of a source for the same item, the first in line 5");
 }
 
 TEST(claims_are_weights)
@@ -314,8 +314,8 @@ TEST(columns_with_numbers_are_not_dropped_in_silence)
 {
 	write_file("t.csv", "a,b,c,d\n1.5,1,x,900\n2,2,y,901\n3,3,x,905\n4,4,4,907\n5,5,z,903\n6,6,z,903\n");
 	write_file("s.yaml", NONE TABLE "}");
-	expect("$SYNOD check s.yaml", 0, "unless `sources` names them: `b` and `c`");
-	expect("$SYNOD check s.yaml", 0, "on another scale");
+	expect("$SYNOD check s.yaml", 0, "unless you list them in `sources`: `b` and `c`");
+	expect("$SYNOD check s.yaml", 0, "on a different scale");
 }
 
 TEST(a_sparse_source_is_compared_on_the_rows_that_it_has)
@@ -323,7 +323,7 @@ TEST(a_sparse_source_is_compared_on_the_rows_that_it_has)
 	write_file("t.csv",
 		"a,b,c,early,far\n0.5,1.5,0.7,2.5,\n21,22,20,,\n43,41,42,,\n60,62,61,,\n85,83,84,,\n99,98,97,,900.5\n");
 	write_file("s.yaml", NONE TABLE "}");
-	expect("$SYNOD check s.yaml", 0, ": `far` is on another scale");
+	expect("$SYNOD check s.yaml", 0, ": `far` is on a different scale");
 	expect("$SYNOD new sparse --data t.csv >/dev/null && grep -h 'sources:' sparse.yaml", 0, "[a, b, c, early]");
 }
 

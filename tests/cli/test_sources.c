@@ -22,12 +22,12 @@ TEST(files_of_values_go_by_name)
 	expect(RUN "--set stakes=v.csv", 0, " 2\n");
 	write_file("v.csv", "stake,sensor\n10,south\n99,cellar\n70,roof\n20,north\n");
 	expect(RUN "--set stakes=v.csv", 0, " 5\n");
-	expect(RUN "--set stakes=v.csv", 0, "left out: 1 row that names no source, first `cellar` in line 3");
+	expect(RUN "--set stakes=v.csv", 0, "ignoring 1 row that names no known source, such as `cellar` in line 3");
 	expect(RUN "--set stakes=v.csv --set validators=2", 0, " 0\n");
 	write_file("v.csv", "name,stake\nrof,70\nnorth,20\nsouth,10\n");
 	expect(RUN "--set stakes=v.csv", 2, "has no row for the source `roof`, and `rof` in line 2 is no source");
 	write_file("v.csv", "name,stake\nx,70\ny,20\nz,10\n");
-	expect(RUN "--set stakes=v.csv", 0, "no name under `name` is that of a source");
+	expect(RUN "--set stakes=v.csv", 0, "column `name` contains no name of a source");
 	write_file("v.csv", "name,stake\nroof,70\nnorth,20\n");
 	expect(RUN "--set stakes=v.csv", 2, "has no row for the source `South (m)`");
 	write_file("v.csv", "name,stake\nroof,70\nnorth,20\nRoof,10\n");
@@ -42,7 +42,8 @@ static void expect_unit(const char *header, const char *heading)
 	char table[200];
 	snprintf(table, sizeof(table), "%s\n10,10,12,15\n20,20,22,25\n", header);
 	begin(table);
-	expect("$SYNOD run s.yaml -q --force -o u.h5 2>notes >log && ! grep 'compared as they are' notes log", 0, NULL);
+	expect(
+		"$SYNOD run s.yaml -q --force -o u.h5 2>notes >log && ! grep 'compared without conversion' notes log", 0, NULL);
 	expect(
 		"$SYNOD plot u.h5 --kind box --kpi mae -o u.svg >log && grep -o 'mean absolute error[^<]*' u.svg | sed 's/$/;/'",
 		0, heading);
@@ -100,7 +101,7 @@ TEST(a_bare_number_is_a_position)
 {
 	begin("item,source,value,truth\nx,2,10,10\nx,17,12,10\nx,0,15,10\n");
 	expect(RUN "--set 'stakes={2: 9, others: 1}'", 0, " 5\n");
-	expect(RUN "--set 'stakes={2: 9, others: 1}'", 0, "write `source 2` for the source of this name");
+	expect(RUN "--set 'stakes={2: 9, others: 1}'", 0, "Write `source 2` if you mean the source with this name");
 	expect(RUN "--set 'stakes={source 2: 9, others: 1}'", 0, " 0\n");
 	write_file("v.csv", "id,stake\n0,1\n2,9\n17,1\n");
 	expect(RUN "--set stakes=v.csv", 0, " 0\n");
@@ -140,7 +141,7 @@ TEST(reports_that_never_meet_get_a_note)
 {
 	begin("time,source,value,truth\n5,a,20,20\n6,b,20.5,20\n7,c,29,20\n");
 	expect(RUN "--set workload.time=time", 0,
-		"no item has two reports, so one source decides each item alone: set `window`");
+		"no item has more than one report, so there is nothing to aggregate. To group the reports, set `window`");
 	expect(RUN "--set workload.time=time --set 'workload.window=1 s'", 0, "raise `window` or `max_age`");
 	expect(RUN "--set workload.time=time --set 'workload.window=10 s' 2> notes.txt && ! grep note notes.txt", 0,
 		" 0.5000\n");

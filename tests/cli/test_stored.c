@@ -4,7 +4,7 @@
 #include "base/spelling.h"
 #include "results/settings.h"
 
-#define FEW_ROWS "fewer training samples than there are shards"
+#define FEW_ROWS "too few training samples to divide among the nodes"
 #define NO_WAIT "rounds time out before the gradients arrive"
 
 /* Each run has two warnings of its own. Bulyan does not fit, and the crash comes too late. */

@@ -48,7 +48,7 @@ TEST(the_turns_are_equal_if_a_leader_can_split_the_log_and_a_note_says_if_not)
 	assert_run(noting(NULL, run_text(text, 20, 1)), "unsafe", "mae = 1.5 +- .01");
 	assert_run(noting(NULL, run_text(text, 20, 4)), "unsafe", "mae = 1.5 +- .01");
 	assert_run(noting(NULL, run_text(text, 9, 1)), "unsafe", "mae = 1.67 +- .35"); /* two or three turns, by chance */
-	assert_run(noting("Use more items", run_text(text, 5, 1)), "unsafe", "mae = 1.8 +- .61");
+	assert_run(noting("use more items", run_text(text, 5, 1)), "unsafe", "mae = 1.8 +- .61");
 }
 
 /* The only item is wrong by 12 if the one validator of three that hears the lies answers it. */
@@ -89,7 +89,7 @@ TEST(no_liar_answers_while_all_honest_validators_are_down)
 
 TEST(a_note_says_if_a_crash_makes_the_turns_unequal)
 {
-	outcome_close(noting("those that crashed answered fewer items",
+	outcome_close(noting("A crashed validator gives fewer answers",
 		run_text("validators: 3\nprotocol: none\nstop: {items: 30}\naggregator: mean\n"
 				 "workload: {kind: readings, data: walk, quorum: n, deadline: 50 ms}\n"
 				 "attacks: [{kind: targeted, nodes: [0], offset: 30, heard_by: [2]}]\n"
@@ -108,7 +108,7 @@ TEST(a_validator_that_has_missed_a_contract_gets_no_items)
 TEST(a_note_says_if_links_make_unequal_turns_matter)
 {
 	static const char text[] = "validators: 5\nprotocol: exchange\nnetwork: {topology: ring}\nstop: {items: %d}\n" WALK;
-	outcome_close(noting("some answered more items than others", run_text(text, 7)));
+	outcome_close(noting("some of them answered more items than others", run_text(text, 7)));
 	outcome_close(noting(NULL, run_text(text, 10)));
 }
 
@@ -127,8 +127,8 @@ TEST(a_note_names_the_honest_replica_of_a_trained_model)
 		"workload: {kind: fltrain, data: synthetic, rows: 200, features: 3, classes: 2, rounds: 10, quorum: n}\n"
 		"attacks: [{kind: sign-flip, nodes: [0], factor: 10, heard_by: [%s]}]\n";
 	assert_run(
-		noting("only validator 1 (such as `accuracy`", run_text(text, "none", "1")), "completed", "accuracy < .5");
-	assert_run(noting("only validator 1 ", run_text(text, "none", "2")), "completed", "accuracy > .5");
+		noting("only at validator 1 (such as `accuracy`", run_text(text, "none", "1")), "completed", "accuracy < .5");
+	assert_run(noting("only at validator 1 ", run_text(text, "none", "2")), "completed", "accuracy > .5");
 	assert_run(noting(NULL, run_text(text, "pbft", "2")), "completed", "weights_apart = 0");
 	assert_run(noting(NULL, run_text(text, "exchange", "2")), "completed", "");
 }
@@ -137,7 +137,7 @@ TEST(a_note_names_a_replica_that_is_cut_off_from_the_log)
 {
 	static const char text[] = "validators: 4\nprotocol: pbft\nworkload: {kind: vector, dims: 1}\nscorer: reputation\n"
 							   "stop: {items: 8, time: 5 s}\nfaults: [{kind: isolate, nodes: [%d]}]\n";
-	outcome_close(noting("only validator 0 (`trust_entropy`", run_text(text, 0)));
+	outcome_close(noting("only at validator 0 (`trust_entropy`", run_text(text, 0)));
 	outcome_close(noting(NULL, run_text(text, 3)));
 }
 

@@ -33,7 +33,7 @@ from studies import draw_between
 PROTOCOLS = ["raft", "pbft", "raft", "pbft", "hotstuff", "tendermint"]
 LOSS_ROSE = "above that of the untrained model"
 KPIS_BY_WORDS = {"of the latency was spent waiting": ["latency_mean_s"], "about as long as": ["latency_mean_s", "outage_max_s"],
-                 "of the messages": ["messages_per_item"], "of the items were closed": ["mae"], "honest contributions": ["mae"],
+                 "of the messages": ["messages_per_item"], "of the items were closed": ["mae"], "honest reports or other contributions": ["mae"],
                  "room in the batches": ["latency_mean_s"], "of the time windows": ["availability"]}
 
 

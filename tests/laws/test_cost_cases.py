@@ -212,7 +212,7 @@ class Outputs(unittest.TestCase):
         self.assertIn("omits the time for computing gradients", text)
         self.assertIn("The CPU time omits the gradients", text)
         slow = TRAINING | {"aggregator": {"kind": "mean", "cost": "40 s"}}
-        self.assertIn("take 40 s and the timeout is", said(slow))
+        self.assertIn("take 40 s, so a timeout of", said(slow))
 
     def test_the_shipped_study_holds_on_boards_but_not_for_a_placebo(self):
         for setting, n_supported in ("node.like=board", 5), ("scorer.threshold=0", 4):
@@ -236,7 +236,7 @@ class Parts(unittest.TestCase):
         jobs = {"kind": "jobs", "verify": "spot-check"}
         for keys, words in [
                 ({"protocol": "exchange", "aggregator": {"kind": "mean", "cost": "1 ms"}}, "aggregator.cost needs"),
-                ({"protocol": "eventual", "scorer": scorer(1)}, "is paid again"),
+                ({"protocol": "eventual", "scorer": scorer(1)}, "can be paid several times"),
                 ({"scorer": {"kind": "reputation", "of": scorer(1)}}, "`scorer.of.cost` has no effect"),
                 ({"scorer": {"kind": "combined", "of": [scorer(1)]}}, "`scorer.of.0.cost` has no effect"),
                 ({"workload": jobs, "aggregator": {"kind": "majority", "cost": "1 ms"}}, "have no effect")]:

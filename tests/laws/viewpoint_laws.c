@@ -114,7 +114,7 @@ static bool names_replica(const struct attempt *attempt, const struct outcome *r
 	}
 	const unsigned views = kpi_views(name), one = 1U << VIEW_REPLICA;
 	const bool trains = attempt->example.form == FORM_BUILT_IN;
-	return notes_say(run, "describe only validator") && (trains ? (views & one) != 0 : views == one);
+	return notes_say(run, "are measured only at validator") && (trains ? (views & one) != 0 : views == one);
 }
 
 /* These KPIs depend on the order of events, such as on the validator whose turn is the first or the last. */

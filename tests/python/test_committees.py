@@ -149,7 +149,7 @@ class Committees(Case):
         colluding = FIXED | {"attackers": "collude"}
         self.assertEqual(notes_of(training(colluding) | {"aggregator": "weighted-mean"}), "")
         self.assertEqual(notes_of(training(FIXED | {"attackers": "reverse"}, attackers=[0, 1])), "")
-        self.assertIn("half of the scores", notes_of(training(colluding | {"members": [0, 1, 2, 3]})))
+        self.assertIn("half of the committee's scores", notes_of(training(colluding | {"members": [0, 1, 2, 3]})))
         self.assertIn("rejected nothing", notes_of(training(colluding | {"keep": 7})))
         self.assertIn("without consensus", notes_of(training(colluding, quorum=5) | {"protocol": "none"}))
         self.assertIn("best case", notes_of(training()))

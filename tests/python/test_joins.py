@@ -72,7 +72,7 @@ class Joins(Case):
 
     def test_a_stake_of_no_source_is_left_out(self):
         keys = {"aggregator": "weighted-median", "stakes": Series({"w": 99, "z": 8, "y": 2, "x": 1})}
-        with self.assertWarnsRegex(synod.Note, "left out: `w`"):
+        with self.assertWarnsRegex(synod.Note, "`w` is ignored"):
             runs = synod.run({"protocol": "none", **keys,
                               "workload": {"kind": "readings", "data": SOURCES.assign(truth=SOURCES.z)}}).runs
         self.assertEqual(list(runs["mae"]), [0])

@@ -205,7 +205,7 @@ class Rules(Case):
         table = pandas.DataFrame({"a": [.2, .7], "b": [.4, .9], "truth": ["cat", "dog"]})
         result = synod.run({"protocol": "central", "aggregator": lambda p: numpy.log(p).mean(0),
                             "workload": {"kind": "readings", "data": table, "probability_of": "dog", "quorum": "n"}})
-        self.assertIn("the probabilities themselves", str(result.notes))
+        self.assertIn("change it to return probabilities", str(result.notes))
 
     def test_a_program_is_not_called_a_slow_script(self):
         def notes(**keys):

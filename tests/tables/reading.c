@@ -495,7 +495,7 @@ void reading_init(struct reading *reading, const struct sample *sample)
 	}
 	fputs(notes, reader.messages);
 	fclose(reader.messages);
-	static const char *const before_numbers[] = {"line ", "left out: "};
+	static const char *const before_numbers[] = {"line ", "ignoring "};
 	for (size_t i = 0; i < 2; i++) {
 		for (const char *at = reading->parts[PART_MESSAGES]; (at = strstr(at, before_numbers[i])) != NULL;) {
 			at += strlen(before_numbers[i]);

@@ -70,9 +70,9 @@ static void expect_values(const char *text, const char *rows, const char *words)
 
 TEST(na_is_a_name_among_names)
 {
-	expect_groups("g,v\nSA,1\nNA,2\n", "SA;NA;", "NA is taken for a name");
-	expect_groups("g,v\n4,1\nNA,2\n7,3\n", "4;7;", "left out: 1 row without a group");
-	expect_groups("g,v\nSA,1\nN/A,2\n,3\n", "SA;", "left out: 2 rows without a group");
+	expect_groups("g,v\nSA,1\nNA,2\n", "SA;NA;", "NA is read as the name of a group");
+	expect_groups("g,v\n4,1\nNA,2\n7,3\n", "4;7;", "ignoring 1 row without a group");
+	expect_groups("g,v\nSA,1\nN/A,2\n,3\n", "SA;", "ignoring 2 rows without a group");
 }
 
 /* A subtotal stands below a row with its name, and the header is no such row. */
@@ -84,7 +84,7 @@ TEST(a_first_row_is_no_subtotal)
 TEST(short_names_keep_their_case)
 {
 	expect_groups("g,v\n10 Mb,1\n10 MB,2\nx,3\nX,4\n", "10 Mb;10 MB;x;X;", NULL);
-	expect_groups("g,v\nraft,1\nRaft,2\n", "raft;raft;", "Raft is taken for raft");
+	expect_groups("g,v\nraft,1\nRaft,2\n", "raft;raft;", "Raft is treated as the same group as raft");
 }
 
 TEST(accents_have_two_forms)
@@ -105,24 +105,24 @@ TEST(a_wrong_row_is_the_fault_of_the_table)
 
 TEST(commas_separate_cells)
 {
-	expect_values("12,500,250\n7,100,900\n", "12,500,250;7,100,900;", "commas separate cells");
+	expect_values("12,500,250\n7,100,900\n", "12,500,250;7,100,900;", "commas are read as column separators");
 }
 
 TEST(no_row_is_lost)
 {
 	expect_values("\xe2\x88\x92"
 				  "4\n2\n",
-		"-4;2;", "minus signs, first in line 1");
+		"-4;2;", "minus signs, the first in line 1");
 	expect_values("y\n\xe2\x80\x93"
 				  "0.25\n1\n",
-		"-0.25;1;", "minus signs, first in line 2");
+		"-0.25;1;", "minus signs, the first in line 2");
 	expect_values("\xe2\x82\xac"
 				  "4\n2\n",
 		"", "line 1: column 1");
 	expect_values("y\n\xc2\xb1"
 				  "4\n2\n",
 		"", "line 2: column `y`");
-	expect_values("#my rows\n1,2\n#3,4\n5,6\n", "1,2;5,6;", "left out: 2 lines with a comment");
+	expect_values("#my rows\n1,2\n#3,4\n5,6\n", "1,2;5,6;", "ignoring 2 lines with a comment");
 }
 
 TEST(a_name_may_begin_with_a_digit)

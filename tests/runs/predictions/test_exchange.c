@@ -352,7 +352,7 @@ TEST(notes_name_what_a_neighbourhood_lacks)
 		{"1,2,3,4,5,6\n1,2,3,,5,6", "exchange", "aggregator: mean", "other than the mean of the reports"},
 		{"1,2,3,4,5,6\n1,2,3,,5,6", "{kind: exchange, weights: equal}", "aggregator: mean", NULL},
 		{SIX, SOON, "network: {topology: ring, latency: {kind: exponential, mean: 1 ms}}" THIRD_DOWN,
-			"senders had waited"},
+			"senders started the round late"},
 		{SIX, SOON, RING THIRD_DOWN, NULL},
 	};
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {

@@ -122,8 +122,8 @@ TEST(given_up)
 									   "rewards: {kind: tiered, epochs: 2, sessions: 2}\n"
 									   "submit: {confirm_timeout: 10 s, retries: 0}\n"
 									   "faults: [{kind: partition, groups: [[0], [1, 2, 3]], until: 45 s}]\n" ITEMS);
-	assert_non_null(strstr(
-		outcome->summary.notes, "rewards of sessions 0 to 1 were not paid: `calculate` was refused (out-of-gas) | "));
+	assert_non_null(strstr(outcome->summary.notes,
+		"rewards of sessions 0 to 1 were not paid: the transaction `calculate` was refused (out-of-gas) | "));
 	outcome_close(outcome);
 }
 
@@ -275,8 +275,9 @@ TEST(sessions_without_contributions)
 									   "rewards: {kind: proportional, epochs: 8, sessions: 2}\n");
 	assert_verdict(outcome, "completed");
 	assert_non_null(strstr(outcome->summary.notes,
-		"| 1 of 2 reward sessions had no accepted or rejected contribution, so validators were paid just for taking part. These rewards say nothing about the quality of their work. Check whether items were decided in these sessions | "
-		"4 of 5 items earned no reward"));
+		"| 1 of 2 reward sessions paid validators just for taking part, because no work was evaluated in these "
+		"payment periods. The rewards therefore say nothing about the quality of the work. Check whether any items "
+		"were decided in these periods | 4 of 5 items earned no reward"));
 	outcome_close(outcome);
 }
 
