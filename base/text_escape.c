@@ -70,13 +70,13 @@ void text_print_line(FILE *out, const char *text, size_t n)
 	}
 }
 
-void text_add_note(char notes[256], const char *format, ...)
+void text_add_note(char notes[TEXT_NOTES_BYTES], const char *format, ...)
 {
 	size_t n = strlen(notes);
 	va_list arguments;
 	va_start(arguments, format);
-	n += n > 0 && n < 250 ? (size_t)snprintf(notes + n, 256 - n, "; ") : 0;
-	vsnprintf(notes + n, 256 - n, format, arguments);
+	n += n > 0 && n + 6 < TEXT_NOTES_BYTES ? (size_t)snprintf(notes + n, TEXT_NOTES_BYTES - n, "; ") : 0;
+	vsnprintf(notes + n, TEXT_NOTES_BYTES - n, format, arguments);
 	va_end(arguments);
 }
 

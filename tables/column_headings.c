@@ -443,7 +443,7 @@ static bool may_be_unit(const char *word, bool capitalised, enum dimension dimen
 	return found && !cell_is_one_of(word, WORDS_NO_UNIT);
 }
 
-void heading_note_factor(const struct heading *heading, char note[256])
+void heading_note_factor(const struct heading *heading, char note[TEXT_NOTES_BYTES])
 {
 	if (heading->multiple[0] != '\0') {
 		text_add_note(

@@ -581,7 +581,7 @@ bool taking_find(struct taking *taking)
 
 bool columns_locate(const struct csv_table *header, const struct columns_request *request, size_t *at, char error[256])
 {
-	char note[256];
+	char note[TEXT_NOTES_BYTES];
 	struct taking taking = {.table = header, .request = request, .note = note, .error = error};
 	taking_begin(&taking);
 	bool found = taking_find(&taking);

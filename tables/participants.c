@@ -329,7 +329,7 @@ static bool copy_values(struct table_input *input, const struct csv_table *table
 			return table_input_refuse(input, "column `%s` has an unknown unit, `%s`: write one such as latency_ms",
 				table->column_names[taken[i]], word);
 		}
-		char note[256] = "";
+		char note[TEXT_NOTES_BYTES] = "";
 		heading_note_factor(&heading, note);
 		if (ms != NULL && note[0] != '\0') {
 			fprintf(input->notes, "synod: note: %s: %s\n", table_input_name(input), note);

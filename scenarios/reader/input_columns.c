@@ -18,7 +18,7 @@ struct taken_table {
 	uint32_t n_validators;
 	enum label_reading labels;
 	const char *account;
-	char note[256], warning[256], error[256]; /* note: about the columns; warning: about the rows */
+	char note[TEXT_NOTES_BYTES], warning[256], error[256]; /* note: about the columns; warning: about the rows */
 };
 
 static const struct taken_table *take_table(

@@ -16,7 +16,7 @@
 static const double *read_whole(const struct evaluation *it, const struct csv_table *table, const char *columns)
 {
 	const struct columns_request request = {.columns = columns};
-	char note[256], error[256];
+	char note[TEXT_NOTES_BYTES], error[256];
 	const struct csv_table *taken = columns_take(it->arena, table, &request, note, error);
 	if (taken == NULL) {
 		table_input_fail(it->input, "the file %s", error);
@@ -50,7 +50,7 @@ static bool read_merits(const struct evaluation *it, bool uses_quality, struct t
 	const struct shape shape = {.n_validators = (uint32_t)table->n_rows};
 	const struct columns_request request = {.columns = TREASURY_COLUMNS};
 	const char *param = "data";
-	char note[256], error[256];
+	char note[TEXT_NOTES_BYTES], error[256];
 	settings->data = columns_take(it->arena, table, &request, note, error);
 	if (settings->data == NULL || !treasury_finish(settings, &shape, &param, error)) {
 		bool of_file = strcmp(param, "data") == 0, no_column = strncmp(error, "has no column", 13) == 0;

@@ -237,7 +237,7 @@ static bool as_plugin(struct reader *reader, const char *columns)
 		return false;
 	}
 	const char *account = NULL;
-	char note[256], error[256];
+	char note[TEXT_NOTES_BYTES], error[256];
 	struct columns_request request = {columns, has(reader, "chosen") ? "x" : NULL, "column", NULL, 3, &account};
 	if (has(reader, "named") || has(reader, "numbered")) {
 		request.sources = source_names_create(has(reader, "named") ? names : numbers, 4, &reader->arena);

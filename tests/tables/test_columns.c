@@ -334,7 +334,8 @@ static const struct {
 	{MATRIX, NULL, "rtt,NA,EU\nNA,0,90\nEU,90,0\n", "NA,EU 0,90 90,0", NULL},
 };
 
-static const struct csv_table *read_file(struct arena *arena, const char *text, const char *columns, char note[256])
+static const struct csv_table *read_file(
+	struct arena *arena, const char *text, const char *columns, char note[TEXT_NOTES_BYTES])
 {
 	char path[] = "/tmp/synod-columns-XXXXXX";
 	const struct csv_request request = {
@@ -369,7 +370,7 @@ TEST(test_taken_columns)
 {
 	int n_wrong = 0;
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
-		char first_note[256], note[256], error[256] = "", taken[300] = "";
+		char first_note[TEXT_NOTES_BYTES], note[TEXT_NOTES_BYTES], error[256] = "", taken[300] = "";
 		struct arena arena = {0};
 		const struct columns_request request = {rows[i].columns, rows[i].chosen, "column"};
 		const struct csv_table *table = columns_take(
@@ -402,7 +403,7 @@ TEST(test_wanted_headings)
 TEST(test_too_many_names)
 {
 	struct arena arena = {0};
-	char note[256], error[256];
+	char note[TEXT_NOTES_BYTES], error[256];
 	const struct columns_request request = {LINKS};
 	const struct csv_table *table = read_file(&arena, "from,to\nOslo,hub\nrome,hub\noslo,hub\n", LINKS, note);
 	table = columns_take(&arena, table, &request, note, error);

@@ -173,7 +173,7 @@ static bool data_finish(
 {
 	struct shape shape = {.n_validators = 4};
 	const char *param = NULL;
-	char note[256];
+	char note[TEXT_NOTES_BYTES];
 	const struct columns_request request = {.columns = "length (cm)|width (cm)|height (cm)|weight (kg, positive)"};
 	data = columns_take(arena, data, &request, note, error);
 	if (data == NULL) {

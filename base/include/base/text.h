@@ -22,8 +22,10 @@ struct excerpt {
 };
 struct excerpt excerpt(const char *text);
 
+#define TEXT_NOTES_BYTES 1024 /* of all notes about one file together */
+
 /* Appends a sentence to the notes for people, after a semicolon. */
-void text_add_note(char notes[256], const char *format, ...) __attribute__((format(printf, 2, 3)));
+void text_add_note(char notes[TEXT_NOTES_BYTES], const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* Makes everything visible that the program prints on standard output and error, since control characters can change what
  * a terminal shows, or its keys. */

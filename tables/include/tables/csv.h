@@ -3,6 +3,7 @@
 #ifndef SCENARIOS_CSV_H
 #define SCENARIOS_CSV_H
 
+#include "base/text.h"
 #include "base/text_file.h"
 #include "sim/arena.h"
 #include "tables/statement.h"
@@ -36,7 +37,7 @@ struct csv_request {
 
 struct csv_notes {
 	char error[256]; /* a sentence about the file without its subject: "can't be read: ...", "line 3: ..." */
-	char note[256];  /* what was left out or chosen, for people; "" if there was no choice */
+	char note[TEXT_NOTES_BYTES]; /* what was left out or chosen, for people; "" if there was no choice */
 };
 
 /* Reads a file. Returns NULL with the cause in notes->error. */

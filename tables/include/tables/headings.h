@@ -5,6 +5,7 @@
 #ifndef SIM_HEADINGS_H
 #define SIM_HEADINGS_H
 
+#include "base/text.h"
 #include "tables/known_words.h"
 
 #include <stdbool.h>
@@ -61,7 +62,7 @@ struct heading {
 struct heading heading_read(const char *text);
 
 /* Notes a factor before the unit, which may also be a label and is therefore ignored. */
-void heading_note_factor(const struct heading *heading, char note[256]);
+void heading_note_factor(const struct heading *heading, char note[TEXT_NOTES_BYTES]);
 /* Does the heading seem to state a unit of this dimension that is not known, as `delay (mus)` does? Copies it to `word`. */
 bool heading_has_unknown_unit(const struct heading *heading, enum dimension dimension, char word[32]);
 

@@ -49,7 +49,7 @@ struct columns_request {
  * out. `note` says what was taken where there was a choice, otherwise it is empty. NULL, with a sentence, if a column is
  * missing, ambiguous, in another kind of unit or not in numbers. O(rows log rows). */
 const struct csv_table *columns_take(struct arena *arena, const struct csv_table *table,
-	const struct columns_request *request, char note[256], char error[256]);
+	const struct columns_request *request, char note[TEXT_NOTES_BYTES], char error[256]);
 
 /* Finds the columns by the names in a header alone: at[i] is the position of the i-th wanted column, or SIZE_MAX if an
  * optional one is missing. False, with a sentence, if one is missing or ambiguous. */
