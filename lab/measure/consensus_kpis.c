@@ -61,7 +61,7 @@ static double missing_elections(const struct measured *run)
 
 const struct kpi_table leader_kpis = {
 	.kpis = (const struct kpi[]){{KPI(COUNT, "leader_changes", "leader changes", leader_changes), .covers = COVERS_ALL,
-									 .shown = {.heading = "leaders+", .decimals = 1, .not_zero = true},
+									 .shown = {.heading = "leader changes", .decimals = 1, .not_zero = true},
 									 .help =
 										 "number of times that a leader was replaced; planned rotation does not count"},
 		{KPI(COUNT, "elections", "elections", elections), .covers = COVERS_ALL,

@@ -331,9 +331,9 @@ TEST(the_search_names_a_known_limit)
 TEST(turns_are_no_changes_of_leader)
 {
 	expect("sed 's/, #disk.skips > 0)/)/' $SOURCE/scenarios/lua/simplex.lua >turns.lua; " RUN(
-			   "turns.lua") "| grep -c leaders+ || true",
+			   "turns.lua") "| grep -c 'leader changes' || true",
 		0, "0\n");
-	expect(RUN("turns.lua") "--set 'faults=[{kind: crash, nodes: [2]}]'", 0, "leaders+");
+	expect(RUN("turns.lua") "--set 'faults=[{kind: crash, nodes: [2]}]'", 0, "leader changes");
 }
 
 TEST(variables_may_have_the_names_of_calls)
