@@ -113,6 +113,13 @@ TEST(a_heat_map_takes_a_stall_for_the_worst_case)
 	expect("grep -c '>n/a†<' f.svg", 0, "4\n");
 }
 
+TEST(a_caption_names_each_kind_of_interval_once)
+{
+	expect_of("validators: 7\nprotocol: raft\nworkload: dimweight\nstop: {items: 20}\nreplications: 3\nscorer: none\n"
+			  "aggregator: mean\nattacks: [{kind: targeted, count: 2}]\nsweep: {attacks.0.factor: [1.5, 2]}\n",
+		"where='--kind accuracy'; " RUN DRAW CAPTION, 0, "CIs (Student’s t, logit for proportions).");
+}
+
 /* More decisions are better, and more messages are worse. PBFT needs 2 n (n - 1) of them for a request. */
 TEST(a_heat_map_knows_which_direction_is_worse)
 {
