@@ -81,12 +81,11 @@ const struct command command_diff = {
 	.usage = "A.h5 B.h5 [--common] [--tolerance REL[,ABS]] [--json] [--first]",
 	.example =
 		"  synod diff old.h5 new.h5\n"
-		"      Here, old.h5 is called A and new.h5 is called B. The first lines show the possible causes as `A -> B`: "
-		"versions, input files, and the settings that the two scenarios set differently. Further settings, such as "
-		"automatic values that depend on these, follow after `also changed`. "
-		"In a sweep, each row of the table describes only the point where that KPI changes most.\n"
+		"      The output calls old.h5 A, and new.h5 B. It first lists the versions, input files and keys that differ, as "
+		"`A -> B`. The line `also changed` lists further settings, such as automatic values that depend on these keys. "
+		"A table then shows each KPI at the point of the sweep where it changes most.\n"
 		"  synod diff old/a.h5 b.h5 --first\n"
-		"      Finds where the runs diverge. The original scripts and data of a.h5 are in old/, as in an unpacked archive.\n"
+		"      Finds the first event at which the runs differ. Keep the original scripts and data of a.h5 next to it, here in old/.\n"
 		"  synod diff sweep.h5 part.h5 --common && echo reproduced\n"
-		"      Requires only the common runs to be equal: those with the same sweep point and replication in both files.\n",
+		"      Succeeds if the runs that both files contain are equal. Runs are matched by their point and replication.\n",
 };

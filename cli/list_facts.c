@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/memory.h"
+#include "base/note_list.h"
 #include "protocols/protocol.h"
 #include "scenarios/parts.h"
 #include "scenarios/scenario.h"
@@ -117,14 +118,109 @@ static struct description describe(const struct registry *registry, const struct
 	return description;
 }
 
-/* Puts a condition in parentheses, so that it does not seem to apply to the whole line. */
-static void print_entry(const char *entry)
+static bool skip(const char **text, const char *start)
+{
+	const bool begins = strncmp(*text, start, strlen(start)) == 0;
+	*text += begins ? strlen(start) : 0;
+	return begins;
+}
+
+/* Prints one alternative of a condition, which is a comparison of a key or a sentence on facts. */
+static void print_alternative(const char *text)
+{
+	char key[100], sign[3], values[100];
+	if (skip(&text, "the workload offers ")) {
+		printf("the workload has %s", text);
+	} else if (skip(&text, "no part offers ")) {
+		skip(&text, "a ");
+		printf("the scenario has no %s", text);
+	} else if (skip(&text, "a part reads ")) {
+		printf("some plugin in the scenario uses %s", text);
+	} else if (sscanf(text, "%99s %2[!=>] %99[^\n]", key, sign, values) != 3) {
+		fputs(text, stdout);
+	} else if (strcmp(values, sign[0] == '=' ? "some" : "none") == 0) {
+		printf("`%s` is set", key);
+	} else if (sign[0] == '>') {
+		printf("`%s` is above %s", key, values);
+	} else {
+		printf("`%s` is %s`", key, sign[0] == '!' ? "not " : "");
+		for (const char *at = values; *at != '\0'; at++) {
+			fputs(*at == '|' ? "` or `" : (char[]){*at, '\0'}, stdout);
+		}
+		putchar('`');
+	}
+}
+
+void list_condition(const char *condition)
+{
+	for (const char *end; (end = strstr(condition, " or ")) != NULL; condition = end + strlen(" or ")) {
+		print_alternative(PHRASE("%.*s", (int)(end - condition), condition));
+		fputs(", or if ", stdout);
+	}
+	print_alternative(condition);
+}
+
+/* Prints the first `n` characters of an entry. Some needs have names that only the authors of plugins know. */
+static void print_name(const char *entry, size_t n, bool is_need)
+{
+	static const char *const needs[][2] = {{"numbers", "numeric values"}, {"vectors", "values that are vectors"},
+		{"single values", "values that are not vectors"},
+		{"point predictions", "predictions that are not probabilities"},
+		{"shared reports", "a protocol that collects the reports"},
+		{"an exchange", "a peer-to-peer protocol such as `exchange`"}, {"direct messages", "a network without gossip"},
+		{"a model", "a trained model"}};
+	for (size_t i = 0; is_need && i < sizeof(needs) / sizeof(*needs); i++) {
+		if (strlen(needs[i][0]) == n && strncmp(entry, needs[i][0], n) == 0) {
+			fputs(needs[i][1], stdout);
+			return;
+		}
+	}
+	printf("%.*s", (int)n, entry);
+}
+
+static const char *condition_of(const char *entry)
 {
 	const char *condition = strstr(entry, " if ");
-	if (condition == NULL) {
-		fputs(entry, stdout);
-	} else {
-		printf("%.*s (if `%s`)", (int)(condition - entry), entry, condition + strlen(" if "));
+	return condition == NULL ? "" : condition + strlen(" if ");
+}
+
+/* Prints the entries that have this condition in a line of their own. */
+static void print_entries(const struct entries *line, const char *condition, bool is_need)
+{
+	const bool begins_with_condition = is_need && condition[0] != '\0';
+	if (begins_with_condition) {
+		fputs("    if ", stdout);
+		list_condition(condition);
+	}
+	size_t n_printed = 0;
+	for (size_t i = 0; i < line->n; i++) {
+		const char *entry = line->all[i];
+		if (strcmp(condition_of(entry), condition) != 0) {
+			continue;
+		}
+		fputs(
+			n_printed++ == 0 ? PHRASE("%s%s: ", begins_with_condition ? ", it " : "    ", line->label) : ", ", stdout);
+		print_name(entry, condition[0] == '\0' ? strlen(entry) : (size_t)(strstr(entry, " if ") - entry), is_need);
+	}
+	if (condition[0] != '\0' && !begins_with_condition) {
+		fputs(", but only if ", stdout);
+		list_condition(condition);
+	}
+	fputs(n_printed > 0 ? "\n" : "", stdout);
+}
+
+static void print_line(const struct entries *line, bool is_need)
+{
+	print_entries(line, "", is_need);
+	for (size_t i = 0; i < line->n; i++) {
+		const char *condition = condition_of(line->all[i]);
+		bool is_new = condition[0] != '\0';
+		for (size_t k = 0; k < i; k++) {
+			is_new &= strcmp(condition_of(line->all[k]), condition) != 0;
+		}
+		if (is_new) {
+			print_entries(line, condition, is_need);
+		}
 	}
 }
 
@@ -140,13 +236,7 @@ void list_facts_of(const struct registry *registry, const struct plugin *plugin,
 			printf("    %s: all workloads\n", line->label);
 			continue;
 		}
-		for (size_t i = 0; i < line->n; i++) {
-			if (i == 0) {
-				printf("    %s: ", line->label);
-			}
-			print_entry(line->all[i]);
-			fputs(i + 1 == line->n ? "\n" : ", ", stdout);
-		}
+		print_line(line, line == &description.lines[FACT_NEED]);
 	}
 	arena_finish(&description.arena);
 }

@@ -17,5 +17,7 @@ enum fact_lines {
 void list_facts_of(const struct registry *registry, const struct plugin *plugin, enum fact_lines which);
 /* Adds all these lines as members of an object. */
 void list_facts_json(struct json *json, const struct registry *registry, const struct plugin *plugin);
+/* Prints a condition such as "reads = lease" in words, without a newline. */
+void list_condition(const char *condition);
 
 #endif

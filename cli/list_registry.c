@@ -99,6 +99,22 @@ static bool has_own_form(const struct param *param)
 	return key != NULL && key->help == param->help && key->kind == PARAM_NAMES && key->words == NULL;
 }
 
+/* Explains a timer whose `auto` depends on the network. */
+static void print_auto_delays(const struct param *param)
+{
+	char least[2][48];
+	format_bound(param, (double)param->auto_min_ns[0], least[0]);
+	format_bound(param, (double)param->auto_min_ns[1], least[1]);
+	if (param->kind == PARAM_DURATION_RANGE) {
+		printf(". With `auto`, the range is %g to %g message delays plus transmission time, but at least %s to %s",
+			param->auto_delays[0], param->auto_delays[1], least[0], least[1]);
+	} else {
+		printf(
+			". `auto` is %g message delays plus transmission time, but at least %s", param->auto_delays[0], least[0]);
+	}
+	printf(". A message delay is the 99.9th percentile of the one-way latency, plus processing time");
+}
+
 /* `known`: parameters that are left out, since they were printed before; NULL: none. */
 static void print_params(const struct param *params, enum keys which, const struct param *known, const char *indent)
 {
@@ -137,22 +153,15 @@ static void print_params(const struct param *params, enum keys which, const stru
 		} else if (params->fallback != NULL && params->fallback[0] != '\0') {
 			printf("; default %s", params->fallback);
 		}
-		if ((params->flags & PARAM_AUTO) != 0 && params->auto_delays[0] > 0) {
-			char least[48];
-			format_bound(params, (double)params->auto_min_ns[0], least);
-			printf("; `auto` %s %g times the one-way delay (its 99.9th percentile plus processing time) plus "
-				   "transmission time, but at least %s",
-				params->kind == PARAM_DURATION_RANGE ? "begins at" : "is", params->auto_delays[0], least);
-			if (params->kind == PARAM_DURATION_RANGE) {
-				format_bound(params, (double)params->auto_min_ns[1], least);
-				printf(", and ends likewise at %g times the delay, but at least %s", params->auto_delays[1], least);
-			}
+		if (params->when != NULL) {
+			/* A single fault may also have a length, but no default. */
+			const bool is_length = strcmp(params->name, "lasts") == 0;
+			fputs(is_length ? " if " : "; used only if ", stdout);
+			list_condition(params->when);
+			fputs(is_length ? ", otherwise none" : "", stdout);
 		}
-		/* A single fault may also have a length, but no default. */
-		if (params->when != NULL && strcmp(params->name, "lasts") == 0) {
-			printf(" where %s, otherwise none", params->when);
-		} else if (params->when != NULL) {
-			printf("; used only if %s", params->when);
+		if ((params->flags & PARAM_AUTO) != 0 && params->auto_delays[0] > 0) {
+			print_auto_delays(params);
 		}
 		printf("\n");
 		if (params->own_default != NULL) {
@@ -226,7 +235,9 @@ static void print_plugin(
 		}
 	}
 	if (plugin->when != NULL) {
-		printf("    only where %s\n", plugin->when);
+		printf("    has an effect only if ");
+		list_condition(plugin->when);
+		printf("\n");
 	}
 	struct arena arena = {0};
 	char why[PLUGIN_WHY];

@@ -72,7 +72,7 @@ struct shipped shipped_describe(const char *name, struct arena *arena)
 static void print_time(double seconds)
 {
 	if (isnan(seconds)) {
-		printf("time unknown");
+		printf("unknown");
 	} else if (seconds < 60) {
 		printf("%.0f s", seconds < 10 ? ceil(seconds) : 5 * ceil(seconds / 5));
 	} else {
@@ -83,11 +83,11 @@ static void print_time(double seconds)
 static void print_scenario(const char *name, struct arena *arena)
 {
 	struct shipped shipped = shipped_describe(name, arena);
-	printf("  %-30s  %s (", name, shipped.question);
+	printf("  %-30s  %s (protocol%s: ", name, shipped.question, shipped.n_protocols == 1 ? "" : "s");
 	for (size_t k = 0; k < shipped.n_protocols; k++) {
 		printf("%s%s", k == 0 ? "" : ", ", shipped.protocols[k]);
 	}
-	printf("; ");
+	printf("; CPU time: ");
 	print_time(shipped.seconds);
 	printf(")\n");
 }

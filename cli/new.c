@@ -25,7 +25,8 @@
 static const struct option_spec options[] = {
 	{"--like", NULL, "SCENARIO",
 		"start from a copy of this scenario; a shipped scenario is scaled down to run in a few seconds. With --kind: copy the C source of the protocol pbft or raft, or of the attack random, targeted or gradient"},
-	{"--kind", NULL, "KIND", "write a script in Lua, or an attack in C, instead of a scenario: " NEW_SCRIPT_KINDS},
+	{"--kind", NULL, "KIND",
+		"instead of a scenario, write a plugin to edit, as a Lua script or, for an attack, also in C. KIND is " NEW_SCRIPT_KINDS},
 	{"--force", NULL, NULL, "replace an existing file"},
 	NEW_DATA_OPTIONS,
 	{0},

@@ -26,8 +26,7 @@ static const struct option_spec options[] = {
 		"add theoretical predictions to the kinds `box`, `violin`, `line` and `scaling`; in `severity`, mark the "
 		"number of attackers that the aggregator tolerates"},
 	{"--log", NULL, "AXES",
-		"logarithmic axes: x, y, x,y or none for the kinds `line`, `pareto`, `scatter` and `limit`. `box`, `series` "
-		"and `rounds` allow only y, and `latency-cdf` only x"},
+		"the axes that are logarithmic: `x`, `y`, `x,y` or `none` (with --kind). The kinds `line`, `pareto`, `scatter` and `limit` allow both axes. Only y can be logarithmic in `box`, `series` and `rounds`, and only x in `latency-cdf`"},
 	{"--width", NULL, "WIDTH",
 		"the figure's width: a length such as 8 cm, 3.3 in or 229.5pt, or the word `column` (8.5 cm) or `page` (17.5 "
 		"cm); by default, it depends on the content"},

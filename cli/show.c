@@ -27,7 +27,7 @@ static const struct option_spec options[] = {
 	{"--history", NULL, "FORMAT",
 		"print the history of client operations and replies, for a consistency checker, as edn, json or porcupine (needs record: [history])"},
 	{"--key", NULL, "K",
-		"with --history: print only the operations on this key of the `kv` store, treated as a single register; a read before the first write returns -1"},
+		"with --history and the workload `kv`: print only the operations on this key of the store, as the history of a single register whose initial value is -1"},
 	{"--run", NULL, "R", "index of the run for --transaction and --history (default: 0)"},
 	{"--binary", NULL, NULL, "write a whole table in the binary form that the Python package reads"},
 	{"--summary", NULL, NULL,
@@ -40,12 +40,12 @@ static const struct option_spec options[] = {
 		"with --latex: a file of display names for swept keys, their values and KPIs, as for `synod plot`"},
 	{"--claims", NULL, NULL, "print only the scenario's claims with their results; also with --json"},
 	{"--claims-from", NULL, "FILE.yaml",
-		"test the `claims` in this file instead of the scenario's, and flag them as post hoc"},
+		"test the `claims` in this file instead of those in the scenario; the output says that they were stated after the runs"},
 	{"--require-claims", NULL, NULL, REQUIRE_CLAIMS_HELP},
 	{"--notes", NULL, NULL,
 		"print the notes of `synod run`, each on one line; with --json, also their codes, KPIs and priorities"},
 	{"--settings", NULL, NULL,
-		"print all resolved settings and the properties of the plugins, as tab-separated lines of key, value and sweep points"},
+		"print the value of every key, including defaults, and the properties of the plugins. Each line has a key, its value and the points that have this value, separated by tabs"},
 	{0},
 };
 

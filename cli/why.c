@@ -24,8 +24,7 @@ static const struct option_spec options[] = {
 		"index of the run, as in the result file's table (default: 0; with --worst and a result file, the run with the highest corruption rate)"},
 	{"--set", NULL, "KEY=VALUE", "set a key, such as stop.items=100 or attacks.0.count=2 (repeatable)"},
 	{"--worst", NULL, NULL,
-		"explain the decision with the largest error, preferring corrupted decisions; without true values, explain "
-		"the decision that is farthest from the mean of the honest reports"},
+		"explain the decision with the largest error. If some decisions are corrupted, it is chosen among these. If the workload has no true values, the error is measured from the mean of the honest reports"},
 	{0},
 };
 

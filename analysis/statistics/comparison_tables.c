@@ -381,7 +381,7 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 		print_test_notes(comparisons, out);
 	}
 	if (comparisons->n_constant > 0) {
-		fprintf(out, "%zu comparison%s no test, because each of the two groups has only one value.\n",
+		fprintf(out, "%zu comparison%s no test, because the runs within each group are all equal.\n",
 			comparisons->n_constant, comparisons->n_constant == 1 ? " has" : "s have");
 	}
 	print_run_notes(data, out);

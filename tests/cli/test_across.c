@@ -50,7 +50,8 @@ TEST(wrong_requests_are_refused_before_any_run)
 		"at most 2000");
 	expect("$SYNOD run s.yaml -q -o yes.h5 && $SYNOD show yes.h5 --latex -w replication=1", 2, "only some runs");
 	expect("$SYNOD show yes.h5 --latex -w aggregator=mean", 0, "shows 1 of 2 points");
-	expect("$SYNOD show yes.h5 --kpi mae -w aggregator=mean", 0, "1 of 2 points, chosen by --where");
+	expect("$SYNOD show yes.h5 --kpi mae -w aggregator=mean", 0,
+		"1 of 2 points; the table omits points that --where excludes");
 }
 
 TEST(a_key_that_only_some_swept_attacks_have_leads_to_whole_entries)
@@ -110,8 +111,8 @@ TEST(columns_that_would_shrink_the_letters_continue_below)
 TEST(a_default_is_not_told_of_a_rule_that_states_its_own_value)
 {
 	write_file("s.yaml", SENSORS "sweep: {scorer: [mad, {kind: z-score, threshold: 0.45}, none]}\n");
-	expect("$SYNOD run s.yaml -q --latex", 0, "scorer.threshold 0.3 (0.45 for z-score)");
+	expect("$SYNOD run s.yaml -q --latex", 0, "scorer.threshold is 0.3 (0.45 for z-score)");
 	expect(
-		"$SYNOD run s.yaml -q --latex --set 'sweep={scorer: [mad, z-score]}' >s.tex; grep -c 'threshold 0.3[;.]' s.tex",
+		"$SYNOD run s.yaml -q --latex --set 'sweep={scorer: [mad, z-score]}' >s.tex; grep -c 'threshold is 0.3[;.]' s.tex",
 		0, "1\n");
 }

@@ -23,7 +23,9 @@ TEST(the_worst_setting_of_an_equal_ratio_has_the_largest_one)
 	write_file("r.yaml",
 		"stop: {items: 20}\nworkload: requests\nsweep: {protocol: [raft, pbft], validators: [4, 5]}\n"
 		"claims: [{says: Alike., that: messages_per_item equal, margin: 3x, where: [validators=5], than: [validators=4]}]\n");
-	expect("COLUMNS=999 $SYNOD run r.yaml -q", 0, "the least supported of 2 settings: pbft");
+	expect("COLUMNS=999 $SYNOD run r.yaml -q", 0,
+		"40 (pbft, 5 validators) against 24 (pbft, 4 validators), higher by a factor of 1.67, from 1 pair of runs. "
+		"The claim covers 2 comparisons, and this one has the weakest evidence.");
 }
 
 TEST(all_commands_agree)
@@ -49,14 +51,19 @@ TEST(a_claim_says_what_it_compares)
 		"validators: 4\nprotocol: raft\nreplications: 3\nstop: {items: 4}\nworkload: dimweight\n"
 		"zip: {case: [p, q, r, s], aggregator: [mean, median, median, midpoint], scorer: [none, none, mad, iqr]}\n");
 	expect("$SYNOD run z.yaml -q -o z.h5 && " LATER("that: mae < 90 kg, where: protocol=raft"), 0, "supported: x");
-	expect(
-		LATER("that: latency_max_s < 7, where: case=p"), 0, "tested: latency_max_s < 7 s on average, where case=p\n");
+	expect(LATER("that: latency_max_s < 7, where: case=p"), 0,
+		"tested: latency_max_s < 7 s on average at each point with case=p\n");
+	expect(LATER("that: mae lower, where: [case=r, case=s], than: scorer=none"), 0,
+		"tested: the mean of mae at each point with case=r or s is lower than at the matching point with scorer=none\n");
+	expect(LATER("that: mae lower, in: every run, margin: 90, where: case=r, than: scorer=none"), 0,
+		"`mae` with case=r was lower by more than 90 kg than with scorer=none in 0 of 3 pairs of runs.");
 	expect(LATER("that: mae lower, where: case=r, than: scorer=none") " --json", 0, "\"settings\": 1,");
 	expect(LATER("that: mae lower, where: case=s, than: scorer=mad"), 0, "also differ in `aggregator`");
 	expect(LATER("that: items > 3"), 0, "agree by chance");
 	expect(LATER("that: completed >= 100 %"), 0, "add `in: every run`");
 	expect(LATER("that: completed > 20 %, where: case=p"), 0, "supported: x");
-	expect(LATER("that: completed > 40 %, where: case=p"), 0, "falls short by 10.8"); /* 0.025^(1/3) is 29.2 % */
+	expect(LATER("that: completed > 40 %, where: case=p"), 0,
+		"threshold by 10.8 percentage points"); /* 0.025^(1/3) is 29.2 % */
 	expect("$SYNOD verify z.h5 -q --require-claims", 1, "reproduced");
 	expect("$SYNOD pack z.h5 -o z.zip && $SYNOD verify z.zip -q --require-claims", 1, "--require-claims: a claim");
 }

@@ -103,7 +103,7 @@ TEST(explains_wrong_arguments)
 /* Shipped scenarios have a question and a measured time, from which `new` computes the number of replications. */
 TEST(begins_scenarios)
 {
-	expect("$SYNOD list scenarios | grep '^  ' | grep -v '[?] ([a-z].*; [0-9]* \\(s\\|min\\))$'", 1, "");
+	expect("$SYNOD list scenarios | grep '^  ' | grep -v '[?] ([a-z].*; CPU time: [0-9]* \\(s\\|min\\))$'", 1, "");
 	expect("$SYNOD new study && $SYNOD check study.yaml -q", 0, "study.yaml: edit this scenario");
 	expect(
 		"echo mine >study.yaml; $SYNOD new study", 2, "the file exists: name another one, or replace it with --force");
@@ -643,7 +643,7 @@ TEST(lists_what_there_is)
 	expect("$SYNOD list equivocate", 0, "attacks\n\n  equivocate: ");
 	expect("$SYNOD list equivocate | grep -c 'fraction  \\|groups  '", 0, "2");
 	/* a predictor, one of an ensemble and a drift */
-	expect("$SYNOD list lasts", 0, "; default 5 s where every != off, otherwise none\n");
+	expect("$SYNOD list lasts", 0, "; default 5 s if `every` is not `off`, otherwise none\n");
 	expect("$SYNOD list linear | grep -c '^  linear:'", 0, "4");
 	expect("$SYNOD list", 0, "\nparcels      model, uniform, exponential, normal\n");
 	expect("$SYNOD list parcels", 0, "  exponential: ");
@@ -663,8 +663,8 @@ TEST(lists_what_there_is)
 	expect("$SYNOD list network.transport.batch", 2, "there is no list or entry");
 	expect("$SYNOD list stop", 0, "  stop.memory ");
 	expect("$SYNOD list mac", 0, "  node.mac ");
-	expect("$SYNOD list raft", 0, "default 0.9; used only if reads = lease\n");
-	expect("$SYNOD list sybil", 0, "    only where workload.identities = open\n");
+	expect("$SYNOD list raft", 0, "default 0.9; used only if `reads` is `lease`\n");
+	expect("$SYNOD list sybil", 0, "    has an effect only if `workload.identities` is `open`\n");
 	expect("$SYNOD list tables", 0, "\npredictions: one row per prediction; record: [predictions]\n\n  run ");
 	expect("$SYNOD list importance", 0, "; record: [models]\n\n  run ");
 	expect("$SYNOD list record", 0, "list of decisions, predictions, transactions, validators, series, roc, ");

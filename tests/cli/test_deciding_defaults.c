@@ -447,16 +447,16 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 TEST(the_legend_has_the_unstated_quorum_and_strengths)
 {
 	static const char line[] =
-		"\ndefaults that may affect the results: `aggregator` median; `workload.quorum` 9 of 13; `attacks.0.z` (alie) 0.253; `workload.tolerance` 0.1; `workload.volumetric` on (a formula replaces the model for light parcels); `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load); `attacks.0.epsilon` (pgd) 0.1; `attacks.0.factor` (targeted) 1.5; `attacks.0.threshold` (targeted) 1\n";
+		"\ndefaults that may affect the results: `aggregator` is median; `workload.quorum` is 9 of 13; `attacks.0.z` of the alie attack is 0.253; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
 	expect("$SYNOD run s.yaml -q --long -o s.h5 --force", 0, line);
 	expect("$SYNOD show s.h5 --summary --long", 0, line);
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
-		"By default: aggregator median; workload.quorum 9 of 13; attacks.0.z (alie) 0.253; workload.tolerance 0.1; workload.volumetric on (a formula replaces the model for light parcels); protocol.batch\\_delay 0 s; protocol.window auto (batches grow with the load).");
+		"By default: aggregator is median; workload.quorum is 9 of 13; attacks.0.z of the alie attack is 0.253; workload.tolerance is 0.1; workload.volumetric is on, so a formula replaces the model for light parcels; protocol.batch\\_delay is 0 s; protocol.window is auto, so batches grow with the load.");
 	expect("$SYNOD run s.yaml -q --long --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
-		"\ndefaults that may affect the results: `aggregator` median; `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...; `workload.tolerance` 0.1; `workload.volumetric` on (a formula replaces the model for light parcels); `protocol.batch_delay` 0 s; `protocol.window` auto (batches grow with the load)\n");
+		"\ndefaults that may affect the results: `aggregator` is median; `workload.quorum` is 3 of 4, 4 of 5, 5 of 6, ...; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load\n");
 	only_first_says("",
 		"--set aggregator=median --set workload.quorum=9 --set workload.tolerance=0.1 --set workload.volumetric=on --set protocol.batch_delay=0s --set protocol.window=9 --set 'sweep={attacks.0.z: [0, 1]}'",
 		"defaults that may affect the results:");
@@ -467,17 +467,17 @@ TEST(the_legend_has_the_window_and_after_faults_the_timeout_of_clients)
 {
 	write_file("s.yaml",
 		"validators: 5\nprotocol: raft\nworkload: requests\nstop: {items: 2}\nfaults: [{kind: crash, nodes: [4]}]\n");
-	only_first_says("--long", "--long --set protocol.window=8", "`protocol.window` auto");
-	only_first_says("--long", "--long --set 'faults=[]'", "`workload.client_timeout` 500 ms");
+	only_first_says("--long", "--long --set protocol.window=8", "`protocol.window` is auto");
+	only_first_says("--long", "--long --set 'faults=[]'", "`workload.client_timeout` is 500 ms");
 	only_first_says("--long --set protocol=hotstuff", "--long --set protocol=none", "`workload.client_timeout`");
 }
 
 TEST(the_legend_has_the_growth_of_timeouts_if_leaders_may_fail)
 {
 	write_file("s.yaml", "validators: 7\nprotocol: jolteon\nworkload: vector\nstop: {items: 2}\n");
-	only_first_says("--long --set 'faults=[{kind: crash, nodes: [6]}]'", "--long", "`protocol.timeout_growth` 1.2");
+	only_first_says("--long --set 'faults=[{kind: crash, nodes: [6]}]'", "--long", "`protocol.timeout_growth` is 1.2");
 	only_first_says("--long --set protocol=pbft --set 'attacks=[{kind: silent, count: 1}]'",
-		"--long --set protocol=pbft --set 'attacks=[{kind: random, count: 1}]'", "`protocol.timeout_growth` 2");
+		"--long --set protocol=pbft --set 'attacks=[{kind: random, count: 1}]'", "`protocol.timeout_growth` is 2");
 	only_first_says("--long --set 'attacks=[{kind: silent, count: 1}]'",
 		"--long --set 'attacks=[{kind: silent, count: 1}]' --set protocol.timeout_growth=1.2",
 		"`protocol.timeout_growth`");
@@ -487,8 +487,8 @@ TEST(the_legend_has_only_an_aggregator_and_a_threshold_that_act)
 {
 	write_file("s.yaml",
 		"validators: 7\nprotocol: pbft\nworkload: vector\nstop: {items: 2}\nattacks: [{kind: targeted, count: 1}]\n");
-	only_first_says("", "--set 'protocol={kind: approximate, rounds: 2}'", "`aggregator` median");
-	only_first_says("", "--set workload.validation=tolerance --set protocol.batch=1", "`aggregator` median");
+	only_first_says("", "--set 'protocol={kind: approximate, rounds: 2}'", "`aggregator` is median");
+	only_first_says("", "--set workload.validation=tolerance --set protocol.batch=1", "`aggregator` is median");
 	only_first_says("", "--set workload=requests --set 'attacks=[]'", "`aggregator`");
 	only_first_says("", "--set workload=readings", "`attacks.0.threshold`");
 }
@@ -496,15 +496,15 @@ TEST(the_legend_has_only_an_aggregator_and_a_threshold_that_act)
 TEST(the_legend_has_the_batching_the_tolerated_error_and_the_clients_region)
 {
 	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: readings, noise: 2}\nstop: {items: 2}\n");
-	only_first_says("", "--set protocol.batch_delay=0s", "`protocol.batch_delay` 0 s");
-	only_first_says("--set protocol=pbft", "--set protocol.batch=1", "`protocol.batch_delay` 0 s");
-	only_first_says("", "--set workload.max_error=6", "`workload.max_error` 6");
+	only_first_says("", "--set protocol.batch_delay=0s", "`protocol.batch_delay` is 0 s");
+	only_first_says("--set protocol=pbft", "--set protocol.batch=1", "`protocol.batch_delay` is 0 s");
+	only_first_says("", "--set workload.max_error=6", "`workload.max_error` is 6");
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 2}\n"
 		"network: {latency: {kind: regions, matrix: aws, place: [us-east-1, eu-west-1]}}\n");
 	only_first_says(
-		"", "--set 'network.clients.regions=[us-east-1]'", "`network.clients` in the region of validator 0");
-	only_first_says("--set workload.clients=4", "--set network.latency=2ms", "regions in turn");
+		"", "--set 'network.clients.regions=[us-east-1]'", "`network.clients` is in the region of validator 0");
+	only_first_says("--set workload.clients=4", "--set network.latency=2ms", "is spread over the");
 }
 
 /* The delay is the timeout minus four one-way delays. */
@@ -514,7 +514,7 @@ TEST(the_legend_has_the_automatic_delay_of_a_slow_leader)
 		"validators: 4\nprotocol: {kind: pbft, view_timeout: 1 s}\nnetwork: {latency: 10.01 ms}\nworkload: requests\n"
 		"stop: {items: 2}\nattacks: [{kind: slow-primary, nodes: [0]}]\n");
 	only_first_says("", "--set attacks.0.delay=960ms",
-		"defaults that may affect the results: `attacks.0.delay` (slow-primary) 960 ms");
+		"defaults that may affect the results: `attacks.0.delay` of the slow-primary attack is 960 ms");
 }
 
 TEST(effect_tries_a_quorum_of_all)
@@ -532,8 +532,9 @@ TEST(effect_prints_only_changed_conclusions)
 		"`workload.deadline` at 500 ms instead of 2 s:\n  contradicted instead of supported: Cheap.\n");
 	expect("grep -c '^`protocol.view_timeout' said", 1, "0");
 	expect("grep -c Chatty said; true", 0, "0");
-	expect("cat said", 0, "lower (0.5 against 0.54 s) instead of not clearly different (2 against 2.04 s)");
-	expect("cat said", 0, "at 8 s instead of 2 s:\n  `latency_mean_s` of protocol none: 8 s instead of 2 s.\n\n");
+	expect("cat said", 0,
+		"is lower for protocol none than for pbft (0.5 against 0.54 s). In the original study, the two were not clearly different (2 against 2.04 s)");
+	expect("cat said", 0, "at 8 s instead of 2 s:\n  `latency_mean_s` (protocol none) is 8 s instead of 2 s.\n\n");
 	expect("grep -c 'protocol.window' said", 0, "1");
 	expect("$SYNOD effect s.yaml --defaults -q --strict >/dev/null", 1, NULL);
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s | grep -c deadline; true", 0, "0");
@@ -545,7 +546,7 @@ TEST(effect_prints_the_changed_kpis_of_a_single_point)
 {
 	write_file("s.yaml", waiting);
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set protocol=none --set 'claims=[]'", 1,
-		"`workload.deadline` at 500 ms instead of 2 s:\n  `latency_mean_s`: 0.5 s instead of 2 s.\n");
+		"`workload.deadline` at 500 ms instead of 2 s:\n  `latency_mean_s` is 0.5 s instead of 2 s.\n");
 }
 
 /* Half of the runs get an election, which no test of the mean would show. */
@@ -582,8 +583,8 @@ TEST(effect_ranks_the_limits_of_a_search)
 		"validators: 4\nstop: {items: 5}\nworkload: {kind: dimweight, quorum: n}\nfaults: [{kind: crash, nodes: [3]}]\n"
 		"sweep: {protocol: [none, pbft], network.latency: [1 ms, 2 ms, 4 ms, 8 ms, 16 ms, 32 ms, 64 ms, 400 ms]}\n"
 		"search: {largest: network.latency, while: latency_mean_s < 2.05 s}\n");
-	expect("$SYNOD effect s.yaml --defaults -q", 0, "`limit` of protocol none against pbft");
-	expect("$SYNOD effect s.yaml --defaults -q --set protocol=pbft", 0, "`limit`: 64 ms instead of 8 ms.");
+	expect("$SYNOD effect s.yaml --defaults -q", 0, "`limit` is not clearly different for protocol none and for pbft");
+	expect("$SYNOD effect s.yaml --defaults -q --set protocol=pbft", 0, "`limit` is 64 ms instead of 8 ms.");
 }
 
 TEST(the_first_template_states_its_timeouts)
@@ -602,9 +603,9 @@ TEST(effect_refuses_what_has_no_answer)
 TEST(the_legend_has_the_assumptions_of_jobs_and_uptime)
 {
 	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: jobs, lazy: 0.3}\nstop: {items: 5}\n");
-	only_first_says("--set workload.verify=rating", "--set workload.verify=copies", "`workload.plausible` 50");
-	only_first_says("--set workload.verify=spot-check", "--set workload.verify=rating", "`workload.checks` 0.2");
-	only_first_says("--set workload=uptime", "--set workload=uptime --set scorer=latency", "`scorer` latency");
+	only_first_says("--set workload.verify=rating", "--set workload.verify=copies", "`workload.plausible` is 50");
+	only_first_says("--set workload.verify=spot-check", "--set workload.verify=rating", "`workload.checks` is 0.2");
+	only_first_says("--set workload=uptime", "--set workload=uptime --set scorer=latency", "`scorer` is latency");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);

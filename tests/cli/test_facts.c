@@ -62,7 +62,7 @@ TEST(scripts_declare_facts)
 	write_file("a.lua", "parameter('k', 1)\ndeclare('needs numbers if k > 1', 'depends on chance')\n" FIRST);
 	check(CLASSES "aggregator: a.lua", 0, NULL);
 	check(CLASSES "aggregator: {kind: a.lua, k: 2}", 1, "with k > 1 needs numbers, but `readings` has classes");
-	expect("$SYNOD list a.lua", 0, "numbers (if `k > 1`)");
+	expect("$SYNOD list a.lua", 0, "if `k` is above 1, it needs: numeric values");
 	write_file("a.lua", "declare('needs luck')\n" FIRST);
 	check(CLASSES "aggregator: a.lua", 1, "a.lua:1: `needs luck` is no known fact");
 	write_file("a.lua", "function aggregate(p) declare('needs numbers') return p[1] end\n");

@@ -12,7 +12,7 @@ TEST(the_starter_has_at_most_45_words_below_its_table)
 	expect("$SYNOD new starter && $SYNOD run starter.yaml -q -o starter.h5 2>/dev/null" BELOW_TABLE " >below; "
 		   "test $(wc -w <below) -le 45 && cat below",
 		0, "95 % confidence intervals");
-	expect("cat below", 0, "`protocol.timeout_growth` 2");
+	expect("cat below", 0, "`protocol.timeout_growth` is 2");
 	expect(
 		"$SYNOD show starter.h5 --summary --long >long; for word in unanswered elections election_mean availability "
 		"recovery cpu_per_item processor_busy card_busy protocol.window half-width; do grep -q $word long || exit 1; done",
@@ -23,11 +23,12 @@ TEST(a_default_of_the_protocol_is_named_if_it_had_an_effect)
 {
 	write_file("t.yaml", OPEN_LOAD "protocol: pbft\nstop: {items: 100}\n");
 	expect("$SYNOD run t.yaml | grep protocol.window", 1, NULL);
-	expect("$SYNOD run t.yaml --long", 0, "`protocol.window` auto");
-	expect(
-		"$SYNOD run t.yaml --set 'workload.arrivals.rate=20000 /s' --set stop.items=2000", 0, "`protocol.window` auto");
+	expect("$SYNOD run t.yaml --long", 0, "`protocol.window` is auto");
+	expect("$SYNOD run t.yaml --set 'workload.arrivals.rate=20000 /s' --set stop.items=2000", 0,
+		"`protocol.window` is auto");
 	expect("$SYNOD run t.yaml --set 'faults=[{kind: crash, nodes: [3], from: 1 s}]' | grep timeout_growth", 1, NULL);
-	expect("$SYNOD run t.yaml --set 'faults=[{kind: crash, nodes: [0], from: 1 s}]'", 0, "`protocol.timeout_growth` 2");
+	expect(
+		"$SYNOD run t.yaml --set 'faults=[{kind: crash, nodes: [0], from: 1 s}]'", 0, "`protocol.timeout_growth` is 2");
 }
 
 TEST(busy_hardware_keeps_its_range)
@@ -103,8 +104,8 @@ TEST(retraining_against_a_drifting_formula_gets_a_warning)
 
 TEST(offers_and_traits_follow_the_parameters)
 {
-	expect("$SYNOD list raft | grep -oE '^    (works with|election_timeout|offers|traits)' | tr -s ' \\n' ' '", 0,
-		"election_timeout works with offers traits");
+	expect("$SYNOD list raft | grep -oE '^    (works with|election_timeout|offers|traits)' | uniq | tr -s ' \\n' ' '",
+		0, "election_timeout works with offers traits");
 	expect("$SYNOD list raft | grep . | tail -n 1", 0, "traits: ");
 	expect(
 		"script -qec '$SYNOD list raft' /dev/null </dev/null | grep -oE '^ +(election_timeout|offers:|traits:)' | xargs",

@@ -84,7 +84,7 @@ TEST(the_search_lists_what_never_happened)
 	write_script("log('news')");
 	expect("$SYNOD explore s.yaml --runs 320 -j 1", 0,
 		"break the protocol.\n"
-		"  Message fields that were never received in forged form (2 of 9): complaint.code, news.word.\n"
+		"  Message fields that no validator received with a forged value (2 of 9): complaint.code, news.word.\n"
 		"  Kinds of message that were never sent (1 of 2): complaint.\n"
 		"  Timers that never fired (1 of 1): later.\n"
 		"  Lines of the script that never ran (3 of 18): news.lua:13, 14, 19.\n"
@@ -178,10 +178,10 @@ TEST(an_attacker_votes_for_its_imitated_proposal)
 
 TEST(the_search_names_what_it_never_tries)
 {
-	expect("$SYNOD explore textbook-pbft --runs 2", 0, "never tries some Byzantine behaviour");
-	expect("$SYNOD explore textbook-pbft --runs 2", 0, "only if the protocol is written in Lua");
+	expect("$SYNOD explore textbook-pbft --runs 2", 0, "Attackers in a search never send");
+	expect("$SYNOD explore textbook-pbft --runs 2", 0, "except in protocols written in Lua");
 	expect("$SYNOD explore textbook-pbft --set protocol=simplex.lua --runs 2", 0,
-		"this search has not tried all of those");
+		"or adds an old certificate to a message that has none");
 }
 
 TEST(fragments_and_fields_have_limits_of_memory)

@@ -193,7 +193,7 @@ class Notes(unittest.TestCase):
 
     def test_the_legend_and_the_estimate_follow_the_first_members(self):
         scenario = PARCELS | {"workload": "dimweight", "membership": FIRST_FOUR}
-        self.assertIn("`workload.quorum` 3 of 4", synod("run", "-", scenario=scenario).stdout)
+        self.assertIn("`workload.quorum` is 3 of 4", synod("run", "-", scenario=scenario).stdout)
         for rule, is_slow in ((FIRST_FOUR, False), ("steps", True)):
             done = synod("check", "-", scenario=scenario | {"validators": 120, "membership": rule})
             self.assertEqual("million messages" in done.stderr, is_slow)

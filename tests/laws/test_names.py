@@ -52,7 +52,7 @@ def check_names(names, text, output):
 
 def check_tables(key):
     said = command("run", "s.yaml", "-q", "--force", "-o", "s.h5", "--kpi", "messages," + KPI)
-    assert "of 8 settings" in " ".join(said.split()), f"the claim is not tested at all points:\n{said}"
+    assert "covers 8 points" in " ".join(said.split()), f"the claim is not tested at all points:\n{said}"
     rows = command("show", "s.h5", "--summary", "--where", "validators=4").partition("\n\n")[0].splitlines()[1:]
     assert len({re.split("  +", row)[1] for row in rows}) == len(rows) == 4, f"the terminal has {rows}"
     latex = command("show", "s.h5", "--latex", "--kpi", KPI, "--where", "validators=4").replace("{(}", "(")
