@@ -539,7 +539,18 @@ TEST(effect_prints_only_changed_conclusions)
 	expect("$SYNOD effect s.yaml --defaults -q --strict >/dev/null", 1, NULL);
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s | grep -c deadline; true", 0, "0");
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s --set stop.items=3", 0,
-		"changes by more than chance");
+		"No value that was tried has a clear effect on the claims or the main KPIs.");
+}
+
+/* A longer deadline raises both latencies, but only the first KPI that moves is printed. */
+TEST(effect_says_that_it_lists_only_some_changes)
+{
+	write_file("s.yaml", waiting);
+	expect("$SYNOD effect s.yaml --defaults -q --set 'claims=[]' --kpi latency_mean_s,latency_p99_s >said && "
+		   "grep -A2 'at 8 s instead of 2 s:' said | grep -c latency_",
+		0, "1\n");
+	expect("cat said", 0,
+		"so other KPIs may change too. The other values that were tried have no clear effect on the selected KPIs.");
 }
 
 TEST(effect_prints_the_changed_kpis_of_a_single_point)
