@@ -143,9 +143,9 @@ const struct kpi_table worst_kpis = {
 					"JSON), and 0 otherwise. Needs `kpi.worst`"},
 		{KPI(SHARE, "worst_partial", "runs whose worst case lacks reports", worst_partial), .since = RELEASE(1, 0),
 			.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
-			.help = "1 if the worst-case analysis is incomplete, and 0 otherwise. It is incomplete if an item closed "
-					"without some report, either one that was sent or one that an attacker could have sent. Needs "
-					"`kpi.worst`"},
+			.help = "1 if the worst-case analysis is incomplete, and 0 otherwise. It is incomplete if an item was "
+					"closed while a report was still missing. This includes a report that an attacker did not send, "
+					"but could have sent. Needs `kpi.worst`"},
 		{KPI(SHARE, "worst_history", "runs whose worst case has a history", worst_history), .since = RELEASE(1, 0),
 			.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
 			.help = "1 if the worst-case errors depend on the run's history, because the scorer or the aggregator "

@@ -121,8 +121,8 @@ void final_wait_notes(const struct lab *lab)
 	} else if (lab->ending.stalled) {
 		outside_add_note(lab->environment,
 			NOTE("depends-on-guard", "until `stop.time`", "throughput and availability",
-				"Compare only runs with the same `stop.time`. Costs are counted until the stall is detected, "
-				"which takes at most `liveness_bound`"));
+				"Costs, however, are counted only until the stall is detected, which takes at most "
+				"`liveness_bound`. Compare only runs with the same `stop.time`"));
 	}
 	if (arrivals_end_in_outage(lab)) {
 		outside_add_note(lab->environment, NOTE("arrivals-end-in-fault"));

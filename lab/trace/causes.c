@@ -28,8 +28,8 @@ const char *const path_words[PATH_PARTS] = {
 };
 
 const char *const path_help[PATH_PARTS] = {
-	[PATH_CLIENT] = "waiting for the workload or its client to send or retransmit the request, including any "
-					"`predictor.cost`",
+	[PATH_CLIENT] =
+		"waiting for the workload or its client to send or retransmit the request, and for `predictor.cost`",
 	[PATH_PROPAGATION] = "network delays of requests, proposals and replies",
 	[PATH_QUORUM] = "network delays of the last vote or certificate of each quorum",
 	[PATH_QUEUE] = "waiting for CPUs, network interfaces and connections, or delayed by a fault or attacker",

@@ -2,8 +2,8 @@
 --
 --     synod run graph-leaders --set protocol=mine.lua --set 'sweep={}'
 --
--- The library `graph` creates, sends, fetches and orders blocks. This file defines the leaders, how long to wait, and the commit
--- rule. To add fields to blocks, reject blocks or delay a round, define `graph.fields`, `graph.valid` or `graph.may_advance`.
+-- The library `graph` creates, sends, fetches and orders blocks. This file defines the leaders, the waits and the
+-- commit rule. To add fields, reject blocks or delay a round, define `graph.fields`, `.valid` or `.may_advance`.
 -- `synod new study --like rivals` writes a scenario that compares the protocol with others.
 
 local graph = require "graph"
@@ -39,7 +39,7 @@ function graph.added(block)
   if not leader or graph.votes(leader) < enough then return end
   log("enough blocks refer to the leader's -> commit it") -- `synod trace` prints it
 
-  -- Other validators may have committed earlier leaders. If so, this leader has a path to them, and they are committed first.
+  -- Other validators may have committed earlier leaders. If so, this leader links to them, and they commit first.
   local chain = {leader}
   for round = last - 2, committed + 2, -2 do
     local earlier = leader_block(round)

@@ -3,14 +3,14 @@
 --     synod run new/members --set membership=mine.lua
 --
 -- `synod new study --like new/members` writes a copy of this scenario that you can edit.
--- synod runs this whole file again for each call, so only `context.memory` keeps its values from one review to the next.
+-- synod runs this whole file again for each call, so only `context.memory` keeps its values between reviews.
 
 -- A scenario can set or sweep a parameter, as in `--set membership.strikes=1`.
 -- Every membership rule also has the parameters `members`, `every` and `minimum`.
 local share = parameter("share", 0.5, "a member gets a strike if it misses more than this share of the items")
 local strikes = parameter("strikes", 2, "a member leaves after so many strikes in a row")
 
--- `validators[node + 1]` describes how a validator behaved in the items of this review: `node`, `member`, `stake`, `reports`,
+-- `validators[node + 1]` describes a validator in the items of this review: `node`, `member`, `stake`, `reports`,
 -- `counted`, `rejected`, `score` (nil without a counted report), `far`, `stray` and `absent`.
 -- `context` has `review` (from 1), `items`, `members` and `memory`.
 -- Return the list of the next members, in the order of their seats, or false to keep the current members.

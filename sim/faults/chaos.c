@@ -41,9 +41,10 @@ static const struct param params[] = {
 		"probability that some validators are cut off from the others during a view. The adversary prefers "
 		"validators that are ahead of the others"),
 	SHARE("hides", hides, "0",
-		"average probability that the adversary hides the outcome of a protocol step (all messages of one "
-		"type in one view). It does so by cutting off the step's first sender, or the few validators that "
-		"received the step. Validators that it had cut off earlier may then be reconnected"),
+		"average probability that the adversary interrupts a protocol step, so that most validators do not learn "
+		"its outcome. A step consists of all messages of one type in one view. The adversary cuts off their first "
+		"sender, or the few validators that have received them, and may reconnect validators that it cut off "
+		"earlier"),
 	SHARE("deciders", deciders, "0",
 		"probability that a validator is cut off just after it has sent the first reply to a request. It stays cut "
 		"off for one or more times the length of `timeout`"),

@@ -53,7 +53,7 @@ TEST(missing_and_wrong_proposals_get_notes)
 		"has not called `propose`, so synod does not know which validator proposed");
 	expect(RUN "--set protocol.reports=none --set replies=all | grep -c propose", 1, "0\n");
 	expect(RUN "--set protocol.reports=guess --set 'stop={time: 1 s}'", 0,
-		"other transactions were then committed in that instance");
+		"different transactions were then committed in that instance");
 	expect(RUN "--set protocol.reports=order --set 'stop={time: 1 s}' | grep -c propose", 1, "0\n");
 }
 

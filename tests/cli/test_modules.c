@@ -75,9 +75,9 @@ TEST(the_mock_is_pbft_s_messages)
 TEST(what_does_not_fit_is_refused)
 {
 	write_file(
-		"abi.c", "#include \"synod/module.h\"\n#undef SYNOD_ABI\n#define SYNOD_ABI 77\nSYNOD_MODULE(.name = \"x\");\n");
+		"abi.c", "#include \"synod/module.h\"\n#undef SYNOD_ABI\n#define SYNOD_ABI 7\nSYNOD_MODULE(.name = \"x\");\n");
 	expect(CC "abi.c -o abi.so && $INSTALLED list --module abi.so", 2,
-		"abi.so was built for ABI 77 of modules, but this synod has ABI ");
+		"abi.so was built for ABI 7 of modules, but this synod has ABI ");
 	write_file("size.c",
 		"#include \"synod/module.h\"\n#undef SYNOD_SIZES\n#define SYNOD_SIZES {{\"plugin\", 3}}\nSYNOD_MODULE(.name = \"x\");\n");
 	expect(CC "size.c -o size.so && $INSTALLED list --module size.so", 2,

@@ -89,7 +89,7 @@ TEST(no_liar_answers_while_all_honest_validators_are_down)
 
 TEST(a_note_says_if_a_crash_makes_the_turns_unequal)
 {
-	outcome_close(noting("A crashed validator gives fewer answers",
+	outcome_close(noting("may thus depend on which validator crashed",
 		run_text("validators: 3\nprotocol: none\nstop: {items: 30}\naggregator: mean\n"
 				 "workload: {kind: readings, data: walk, quorum: n, deadline: 50 ms}\n"
 				 "attacks: [{kind: targeted, nodes: [0], offset: 30, heard_by: [2]}]\n"
@@ -184,11 +184,11 @@ TEST(the_neighbour_of_a_crashed_validator_is_overloaded_unless_clients_spread)
 		"validators: 7\nprotocol: {kind: mysticeti, batch: 2}\nstop: {time: 3 s}\nwarmup: 2 s\n"
 		"workload: {kind: requests, clients: 7, client_timeout: 500 ms, arrivals: {kind: regular, rate: 700 /s}, failover: %s}\n"
 		"faults: [{kind: %s, nodes: [6]}]\n";
-	struct outcome *next = noting("and validator 0 got more", run_text(text, "next", "crash"));
+	struct outcome *next = noting("so validator 0 got more", run_text(text, "next", "crash"));
 	assert_run(noting("only validator 0 had full blocks", next), "", "latency_max_s > .1");
 	assert_run(noting(NULL, run_text(text, "spread", "crash")), "", "latency_max_s < .1");
-	outcome_close(noting("and validator 0 got more", run_text(text, "next", "isolate")));
-	outcome_close(noting("and validator 0 got more", run_text(text, "next", "pause, until: 9 s")));
+	outcome_close(noting("so validator 0 got more", run_text(text, "next", "isolate")));
+	outcome_close(noting("so validator 0 got more", run_text(text, "next", "pause, until: 9 s")));
 }
 
 /* Each of three honest validators answers two rounds, and only one of them hears the lie. */

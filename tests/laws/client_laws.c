@@ -126,7 +126,7 @@ static void count_load(void *context, const struct trace_event *event)
 
 static bool names_validator_and_key(const char *notes, size_t validator, const char *key)
 {
-	const char *list = strstr(notes, "failed validator, and validator");
+	const char *list = strstr(notes, "switched to others, so validator");
 	const char *digit = list == NULL ? NULL : strchr(list, (int)('0' + validator));
 	return digit != NULL && digit < strstr(list, " got more") && strstr(list, key) != NULL;
 }

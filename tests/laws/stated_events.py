@@ -109,7 +109,7 @@ class Times(unittest.TestCase):
 
     def test_rounds_and_epochs(self):
         steps = TRAINING | {"schedule": "steps"}
-        self.assertIn("`workload.milestones` (round 20, from 0)", late(workload=steps | {"milestones": [19, 20]}))
+        self.assertIn("`workload.milestones` (round 20, counted from 0)", late(workload=steps | {"milestones": [19, 20]}))
         self.assertEqual(late(workload=steps | {"milestones": [19]}), "")
         self.assertIn("`from_round`", late(workload=TRAINING, attacks=[{"kind": "alie", "count": 1, "from_round": 20}]))
         self.assertIn("`workload.plan.begins` (50 s)", late(
@@ -225,7 +225,8 @@ class Faults(unittest.TestCase):
 
     def test_attacks_that_share_their_attackers(self):
         first = {"kind": "random", "fraction": .25}
-        self.assertIn("`attacks.0` and `attacks.1` choose the same", warnings(attacks=[first, {"kind": "alie", "count": 1}]))
+        self.assertIn("`attacks.0` and `attacks.1` choose the same",
+                      warnings(attacks=[first, {"kind": "alie", "count": 1}]))
         for second in [{"nodes": "same"}, {"nodes": [1]}, {"count": 0}, {"count": 1, "heard_by": "half"}]:
             self.assertNotIn("choose the same", warnings(attacks=[first, {"kind": "alie"} | second]))
         in_turn = [first | {"until": "1 s"}, {"kind": "alie", "count": 1, "from": "1 s"}]

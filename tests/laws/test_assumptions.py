@@ -21,8 +21,9 @@ import sys
 import tempfile
 from collections import Counter
 
-HEADINGS = {"the CPU costs of servers": "On servers", "a data centre": "In one data centre", "distant regions": "In Virginia", "TCP": "With TCP",
-            "more load": "With four times", "an attack of size zero": "With an attack of size zero", "the attack `adaptive`": "With `adaptive`"}
+HEADINGS = {"the CPU costs of servers": "On servers", "a data centre": "In one data centre",
+            "distant regions": "In Virginia", "TCP": "With TCP", "more load": "With four times",
+            "an attack of size zero": "With an attack of size zero", "the attack `adaptive`": "With `adaptive`"}
 SYSTEMS = {"the CPU costs of servers", "TCP"}  # a bound on a time or a rate applies only to these
 NETWORKS = SYSTEMS | {"a data centre", "distant regions", "more load"}
 DEFENCES = NETWORKS | {"the attack `adaptive`"}

@@ -12,7 +12,7 @@ appearances, and appear in half of the cases where it helps. N cases are drawn f
 
 - Under a weak attack, another `scorer.threshold` helps if the scorer then accepts at most half of the false
   predictions and rejects at most a tenth of the honest ones, while it accepted more than half by default.
-- If a training ends with a higher loss than it began with, a lower the learning rate (`workload.rate`) helps if it ends this, and costs at
+- If a training ends with a higher loss than it began with, a lower `workload.rate` helps if it ends this, and costs at
   most two points of accuracy. The same holds for `aggregator: mean`. If the note advises both, the case may take both.
 - Under a partition, naming `view_timeout` helps if a quarter of it shortens the outage by a tenth.
 - If a tenth of the decisions are corrupted, a run without attackers helps if it has over half as many corrupted ones.
@@ -32,8 +32,10 @@ from studies import draw_between
 
 PROTOCOLS = ["raft", "pbft", "raft", "pbft", "hotstuff", "tendermint"]
 LOSS_ROSE = "above that of the untrained model"
-KPIS_BY_WORDS = {"of the latency was spent waiting": ["latency_mean_s"], "about as long as": ["latency_mean_s", "outage_max_s"],
-                 "of the messages": ["messages_per_item"], "of the items were closed": ["mae"], "honest reports or other contributions": ["mae"],
+KPIS_BY_WORDS = {"of the latency was spent waiting": ["latency_mean_s"],
+                 "about as long as": ["latency_mean_s", "outage_max_s"],
+                 "of the messages": ["messages_per_item"], "of the items were closed": ["mae"],
+                 "honest reports or other contributions": ["mae"],
                  "room in the batches": ["latency_mean_s"], "of the time windows": ["availability"]}
 
 

@@ -266,9 +266,9 @@ static void report_unpaid(
 	} else if (n_idle > 0) {
 		outside_add_note(outside,
 			NOTE("unpaid-rewards", PHRASE(SESSIONS, (size_t)n_idle, n),
-				"paid validators just for taking part, because no work was evaluated in these payment periods. The "
+				"paid validators just for taking part, because no work was evaluated during these sessions. The "
 				"rewards therefore say nothing about the quality of the work. Check whether any items were decided "
-				"in these periods"));
+				"in that time"));
 	}
 }
 

@@ -136,10 +136,10 @@ TEST(the_note_on_rare_nodes_names_the_key_that_ended_the_rounds)
 							   "workload: {" TINY
 							   ", rounds: 8, quorum: %s, patience: 3, compute: [1 s, 1 s, 1 s, 90 s]}\n";
 	struct outcome *outcome = run_text(text, "n");
-	assert_true(has_note(outcome, "a higher `workload.patience`."));
+	assert_true(has_note(outcome, "a higher `workload.patience`,"));
 	assert_run(outcome, "completed", "rounds = 8");
 	outcome = run_text(text, "3");
-	assert_true(has_note(outcome, "a higher `workload.quorum`."));
+	assert_true(has_note(outcome, "a higher `workload.quorum`,"));
 	assert_run(outcome, "completed", "rounds = 8");
 }
 

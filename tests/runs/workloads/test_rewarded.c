@@ -275,9 +275,9 @@ TEST(sessions_without_contributions)
 									   "rewards: {kind: proportional, epochs: 8, sessions: 2}\n");
 	assert_verdict(outcome, "completed");
 	assert_non_null(strstr(outcome->summary.notes,
-		"| 1 of 2 reward sessions paid validators just for taking part, because no work was evaluated in these "
-		"payment periods. The rewards therefore say nothing about the quality of the work. Check whether any items "
-		"were decided in these periods | 4 of 5 items earned no reward"));
+		"| 1 of 2 reward sessions paid validators just for taking part, because no work was evaluated during "
+		"these sessions. The rewards therefore say nothing about the quality of the work. Check whether any items "
+		"were decided in that time | 4 of 5 items earned no reward"));
 	outcome_close(outcome);
 }
 

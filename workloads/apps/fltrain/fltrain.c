@@ -413,8 +413,9 @@ static const struct param params[] = {
 		.help = "whether attackers drop out and straggle too. alike: they do, like the other clients; in-time: they "
 				"never drop out, and have no delay other than `compute`"},
 	CHOICE("data_for", data_for, "all|honest", "all",
-		"which nodes share the training data. all: `shards` partitions the data among all nodes; honest: "
-		"only among the honest nodes, and each attacker gets a random sample of all the data"),
+		"which nodes share the training data. With `all`, the data are divided among all nodes, in the way that the "
+		"key `shards` specifies. With `honest`, they are divided among the honest nodes only, and each attacker "
+		"gets a random sample of all the data"),
 	{PARAM(CHOICE, "weights", struct fltrain, weights), .choices = "equal|rows", .fallback = "equal",
 		.when = "the aggregator is a mean",
 		.help = "how gradients are weighted in the mean. equal: all have the same weight; rows: by their node's "
