@@ -109,7 +109,8 @@ class Times(unittest.TestCase):
 
     def test_rounds_and_epochs(self):
         steps = TRAINING | {"schedule": "steps"}
-        self.assertIn("`workload.milestones` (round 20, counted from 0)", late(workload=steps | {"milestones": [19, 20]}))
+        self.assertIn("`workload.milestones` (round 20, counted from 0)",
+                      late(workload=steps | {"milestones": [19, 20]}))
         self.assertEqual(late(workload=steps | {"milestones": [19]}), "")
         self.assertIn("`from_round`", late(workload=TRAINING, attacks=[{"kind": "alie", "count": 1, "from_round": 20}]))
         self.assertIn("`workload.plan.begins` (50 s)", late(
