@@ -118,26 +118,14 @@ static struct description describe(const struct registry *registry, const struct
 	return description;
 }
 
-static bool skip(const char **text, const char *start)
-{
-	const bool begins = strncmp(*text, start, strlen(start)) == 0;
-	*text += begins ? strlen(start) : 0;
-	return begins;
-}
-
 /* Prints one alternative of a condition, which is a comparison of a key or a sentence on facts. */
 static void print_alternative(const char *text)
 {
 	char key[100], sign[3], values[100];
-	if (skip(&text, "the workload offers ")) {
-		printf("the workload has %s", text);
-	} else if (skip(&text, "no part offers ")) {
-		skip(&text, "a ");
-		printf("the scenario has no %s", text);
-	} else if (skip(&text, "a part reads ")) {
-		printf("some plugin in the scenario uses %s", text);
-	} else if (sscanf(text, "%99s %2[!=>] %99[^\n]", key, sign, values) != 3) {
-		fputs(text, stdout);
+	if (sscanf(text, "%99s %2[!=>] %99[^\n]", key, sign, values) != 3) {
+		char words[300];
+		part_condition_words(text, words, sizeof(words));
+		fputs(words, stdout);
 	} else if (strcmp(values, sign[0] == '=' ? "some" : "none") == 0) {
 		printf("`%s` is set", key);
 	} else if (sign[0] == '>') {

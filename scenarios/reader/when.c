@@ -102,6 +102,28 @@ static struct fact_condition fact_condition_of(const char *when)
 	return condition;
 }
 
+void part_condition_words(const char *condition, char *out, size_t size)
+{
+	static const struct {
+		const char *start, *words;
+	} forms[] = {
+		{"the workload offers ", "the workload has "},
+		{"no part offers a ", "the scenario has no "},
+		{"no part offers ", "the scenario has no "},
+		{"a part offers ", "some plugin in the scenario provides "},
+		{"a part reads ", "some plugin in the scenario uses "},
+		{"no part ", "no plugin in the scenario "},
+	};
+	for (size_t i = 0; i < sizeof(forms) / sizeof(forms[0]); i++) {
+		const size_t length = strlen(forms[i].start);
+		if (strncmp(condition, forms[i].start, length) == 0) {
+			snprintf(out, size, "%s%s", forms[i].words, condition + length);
+			return;
+		}
+	}
+	snprintf(out, size, "%s", condition);
+}
+
 static bool is_subject(const struct fact_condition *condition, const struct part_kind *kind)
 {
 	return !strcmp(condition->subject, "part") || !strcmp(condition->subject, kind->key);
@@ -133,7 +155,7 @@ static void add_meant_plugin(struct text *out, const struct plugin *plugin, cons
 void when_add_plugins(struct text *out, const char *when)
 {
 	const struct fact_condition condition = fact_condition_of(when ? when : "");
-	const char *lead = !strcmp(condition.article, "no") ? ". This is not the case if " : ". This is the case if ";
+	const char *lead = !strcmp(condition.article, "no") ? ". This condition can fail if " : ". This is the case if ";
 	for (const struct part_kind *kind = part_kinds; condition.phrase && !strstr(when, " or ") && kind->key; kind++) {
 		size_t n = 0;
 		for (const struct plugin *const *plugin = kind->registry->plugins; *plugin && is_subject(&condition, kind);
@@ -158,7 +180,7 @@ static bool condition_holds(const struct judge *judge, const struct param *table
 {
 	const struct fact_condition on_facts = fact_condition_of(when);
 	if (on_facts.phrase) {
-		snprintf(out, size, "%s", when);
+		part_condition_words(when, out, size);
 		return fact_condition_holds(judge->scenario, &on_facts);
 	}
 	if (judge->keys != KEYS_AS_SET) {

@@ -38,8 +38,8 @@ static const struct param params[] = {
 		"average probability that a protocol step (all messages of one type in one view) is disturbed, so "
 		"that its messages reach only some validators, or none"),
 	SHARE("cuts", cuts, "0.5",
-		"probability that some validators are cut off from the others during a view. The adversary prefers "
-		"validators that are ahead of the others"),
+		"probability that some validators are cut off from the others during a view. The adversary tends to cut off "
+		"validators that have reached a protocol step before the majority"),
 	SHARE("hides", hides, "0",
 		"average probability that the adversary interrupts a protocol step, so that most validators do not learn "
 		"its outcome. A step consists of all messages of one type in one view. The adversary cuts off their first "

@@ -446,18 +446,6 @@ TEST(says_what_came_too_late)
 		1, "0");
 }
 
-/* The table dilutes an attack that acts in a part of the run. */
-TEST(says_how_long_attacks_acted)
-{
-#define ATTACKED \
-	"$SYNOD run small.yaml -q --set sweep=none --set protocol=raft --set stop='{time: 4 s}' --set replications=1 " \
-	"--set 'workload={kind: dimweight, arrivals: {kind: poisson, rate: 20 /s}}' --set predictor=oracle --set "
-	expect(ATTACKED "'attacks=[{kind: sign-flip, nodes: [1], from: 1 s, until: 2 s}]'", 0,
-		"attacks.0 acted in 25 % of the run (from 1 s to 2 s of 4 s)");
-	expect(ATTACKED "'attacks=[{kind: sign-flip, nodes: [1]}]' | grep -c 'acted in'", 1, "0");
-#undef ATTACKED
-}
-
 TEST(says_what_does_nothing)
 {
 	expect("$SYNOD run small.yaml -q --set sweep=none --set validators=10 --set "

@@ -75,7 +75,7 @@ TEST(scripts_declare_facts)
 TEST(keys_have_an_effect_if_a_part_reads_them)
 {
 	check("stop: {items: 9}\nworkload: readings\nattacks: [{kind: targeted, count: 1, confidence: 100}]", 0,
-		"it is used only if a part reads confidence. This is the case if `scorer` is ");
+		"it is used only if some plugin in the scenario uses confidence. This is the case if `scorer` is ");
 	expect("$SYNOD check s.yaml --set aggregator=pyth 2>&1 | grep note:", 1, NULL);
 }
 

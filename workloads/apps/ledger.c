@@ -203,7 +203,7 @@ static const struct kpi_table kpis[] = {
 					.help =
 						"fraction of transfers refused for lack of funds, out of all answered transfers in the `ledger` workload"},
 				{KPI(VALUE, "paid_in", "money paid in", paid_in), .covers = COVERS_ALL, .neither_is_better = true,
-					.help = "total amount of the answered deposits in the `ledger` workload"},
+					.help = "total amount of all deposits that the `ledger` workload confirmed to its clients"},
 				{0}},
 		.view = VIEW_CLIENTS},
 	{0},

@@ -251,8 +251,9 @@ static const struct param yuma_params[] = {
 	PARAM_END,
 };
 SHIPPED(yuma, "yuma", "needs vectors, takes gaps in vectors, weighs by stake, waits for all reports",
-	"divides the reward pool in proportion to the dividends of Bittensor's Yuma consensus. Reports must "
-	"be vectors of weights, and the pool represents the validators' half of the token emission");
+	"divides the reward pool in proportion to the dividends of Bittensor's Yuma consensus. Each report must be a "
+	"vector with the weights that a validator gives to the servers. The pool represents the half of the newly "
+	"issued tokens that Bittensor pays to validators");
 
 static const struct param peer_prediction_params[] = {
 	TREASURY_PARAMS,

@@ -60,15 +60,15 @@
 					"parameter `epochs` sets the length of all periods"}, \
 		{PARAM(NUMBERS, "plan.pools", struct treasury_settings, plan.pools), RANGE(0, 1e9), .flags = PARAM_NONE, \
 			.fallback = "none", .unit = "ether", \
-			.help = "reward pool of each session; none: all have the amount `pool`"}, \
+			.help = "reward pool of each session. By default, every session has the amount `pool`"}, \
 		{PARAM(GROUPS, "plan.members", struct treasury_settings, plan.members), .flags = PARAM_NONE, \
 			.fallback = "none", \
-			.help = "validators that take part in each reward session; none: all validators, or those of the " \
-					"training session that it pays for"}, \
+			.help = "validators that take part in each reward session. By default, all validators take part. If the " \
+					"session pays for one training session, only the members of that session do"}, \
 		{PARAM(NUMBERS, "plan.trainings", struct treasury_settings, plan.trainings), RANGE(0, 1e6), \
 			.flags = PARAM_NONE, .fallback = "none", \
 			.help = "for each reward session, the index of the `fltrain` training session that it pays for, starting " \
-					"at 0; none: each pays for all training sessions"}, \
+					"at 0. By default, each reward session pays for all training sessions"}, \
 	{ \
 		PARAM(TABLE, "data", struct treasury_settings, data), \
 			.columns = TREASURY_COLUMNS "|@validator/node/id/index", \

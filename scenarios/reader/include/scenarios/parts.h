@@ -78,4 +78,8 @@ bool part_lacks(
 bool part_fits_workload(
 	const struct registry *registry, const struct plugin_value *value, const struct plugin_value *workload);
 
+/* Rewords a condition on the parts of a scenario for users. For example, "no part offers a table" becomes "the scenario
+ * has no table". Conditions of any other form are copied unchanged. */
+void part_condition_words(const char *condition, char *out, size_t size);
+
 #endif
