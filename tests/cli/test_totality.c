@@ -88,9 +88,9 @@ TEST(a_slow_validator_is_not_behind)
 {
 	expect(RUN "--strict --set protocol=pbft --set validators=4 "
 			   "--set 'faults=[{kind: rule, to_nodes: [3], action: delay, delay: 300 s}]'",
-		0, "it may merely be slow");
+		0, "the validator may merely be slow");
 	expect(RUN "--strict --set protocol.promises=on --set 'faults=[{kind: slow-node, nodes: [1], delay: 200 s}]'", 0,
-		"it may merely be slow");
+		"the validator may merely be slow");
 }
 
 TEST(a_validator_may_fetch_one_entry_with_each_request)
@@ -107,7 +107,7 @@ TEST(a_validator_may_fetch_one_entry_with_each_request)
 		"  if instance == have + 1 then have = instance commit(instance, transaction) end\n"
 		"end\n"
 		"function message.fetch(from, instance) send(from, 'entry', instance, entries[instance]) end\n");
-	expect(RUN "--strict --set protocol=fetch.lua --set stop.items=40", 0, "it may merely be slow");
+	expect(RUN "--strict --set protocol=fetch.lua --set stop.items=40", 0, "the validator may merely be slow");
 }
 
 TEST(restarted_validators_and_runs_by_time_are_judged)

@@ -108,7 +108,7 @@ TEST(a_validator_that_has_missed_a_contract_gets_no_items)
 TEST(a_note_says_if_links_make_unequal_turns_matter)
 {
 	static const char text[] = "validators: 5\nprotocol: exchange\nnetwork: {topology: ring}\nstop: {items: %d}\n" WALK;
-	outcome_close(noting("some of them answered more items than others", run_text(text, 7)));
+	outcome_close(noting("some had more turns than others", run_text(text, 7)));
 	outcome_close(noting(NULL, run_text(text, 10)));
 }
 
