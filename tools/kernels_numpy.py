@@ -1,6 +1,6 @@
 """Measures the work of `synod bench kernels` in NumPy 2 on one thread, and prints both times.
 
-docs/validation/performance.md has the results.
+`./dev performance aggregators` prints the results next to those of synod.
 
     micromamba create -p /tmp/numpy -c conda-forge 'numpy>=2' scipy
     /tmp/numpy/bin/python tools/kernels_numpy.py build/synod [KERNEL ...]
