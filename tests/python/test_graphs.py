@@ -17,6 +17,19 @@ import pandas
 import synod
 
 DOCS = Path(os.environ["SOURCE"], "docs")
+CLIPPED_IN_LUA = """\
+function aggregate(models, faulty, scores, context)
+  local own, mixed = context.own, {}
+  for k = 1, #own do mixed[k] = own[k] end
+  for i, model in ipairs(models) do
+    local squares = 0
+    for k = 1, #own do squares = squares + (model[k] - own[k]) ^ 2 end
+    local share = context.reports[i].weight * math.min(1, 1 / math.sqrt(squares))
+    for k = 1, #own do mixed[k] = mixed[k] + share * (model[k] - own[k]) end
+  end
+  return mixed
+end
+"""
 MATRIX = [[.5, .5, 0], [0, .5, .5], [.25, .25, .5]]
 
 
@@ -109,7 +122,7 @@ class Graphs(unittest.TestCase):
     def test_own_rules_give_the_losses_of_clipped_gossip(self):
         with tempfile.TemporaryDirectory() as folder:
             script = Path(folder, "clipped.lua")
-            script.write_text(re.search(r"clipped.lua\n(.*?)```", (DOCS / "topics/exchange.md").read_text(), re.S)[1])
+            script.write_text(CLIPPED_IN_LUA)
             rules = ["clipped-gossip", clipped, {"kind": "lua", "file": script}, "mean"]
             graphs = [[(0, 1), (1, 2), (1, 3), (3, 4)], {"kind": "time-varying", "directed": True}]
             result = synod.run({"validators": 5, "protocol": "exchange", "workload": {"kind": "fltrain", "rounds": 8},
