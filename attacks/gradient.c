@@ -71,7 +71,8 @@ const struct attack attack_gradient = {
 				   "that its prediction rises. In federated training, it perturbs its training samples so that "
 				   "their loss rises",
 		.facts = "replaces earlier lies, barely moves rows by default, follows the gradient", .finish = attack_finish},
-	.knows = "its own observation, and its own trained predictor with the gradient, but not the predictions of others. "
+	.knows = "the features that it has observed, and how its own model's prediction changes with them (the "
+			 "gradient). It does not know the predictions of others. "
 			 "The attack overwrites the values of any attacks listed before it",
 	.uses_model = true,
 	.rewrite = gradient_rewrite,

@@ -33,8 +33,8 @@ static const struct param params[] = {
 		.help = "number of validators that can download the attacker's gradient. They are the attacker itself and "
 				"the validators that follow it by index"},
 	{PARAM(CHOICE, "digest", struct attack_hold_back, digest), .choices = "right|wrong", .fallback = "right",
-		.help = "whether the hash (digest) that the attacker announces matches its gradient (`right`) or does not "
-				"(`wrong`)"},
+		.help = "whether the attacker announces the correct hash (digest) of its gradient. With `wrong`, the hash "
+				"does not match, so the gradient is rejected even if the validators can download it"},
 	PARAM_END,
 };
 

@@ -67,8 +67,8 @@ const struct attack attack_pgd = {
 				   "steps, by at most `epsilon` in total",
 		.facts = "replaces earlier lies, follows the gradient", .finish = attack_finish},
 	.knows =
-		"its own observation, and its own trained predictor with the gradient (or finite differences), but not the "
-		"predictions of others. The attack overwrites the values of any attacks listed before it",
+		"the features that it has observed, and how its own model's prediction changes with them (the gradient, which "
+		"is estimated by finite differences if necessary). It does not know the predictions of others. The attack overwrites the values of any attacks listed before it",
 	.uses_model = true,
 	.rewrite = pgd_rewrite,
 };
