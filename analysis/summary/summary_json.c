@@ -19,16 +19,13 @@ static void print_swept(const struct summary *summary, size_t point, struct json
 	}
 }
 
-/* The KPIs that every table may show come first, as in earlier releases. */
 void summary_exported_columns(const struct summary *summary, struct summary_columns *members)
 {
 	const struct kpi_list *kpis = summary->kpis;
 	*members = summary->chosen;
-	for (size_t i = 0; i < 2 * kpis->n && summary->chosen.n == 0; i++) {
-		const struct kpi *kpi = kpis->kpis[i % kpis->n];
-		bool first = kpi->shown.heading != NULL && kpi->shown_with == NULL && kpi->since == 0;
-		if (first == (i < kpis->n) && kpi_is_stored(kpi)) {
-			members->kpis[members->n++] = i % kpis->n;
+	for (size_t i = 0; i < kpis->n && summary->chosen.n == 0; i++) {
+		if (kpi_is_stored(kpis->kpis[i])) {
+			members->kpis[members->n++] = i;
 		}
 	}
 }

@@ -121,33 +121,31 @@ KPI_IS(corruption_rate_worst, mean_worst(run->lab, true))
 const struct kpi_table worst_kpis = {
 	.kpis = (const struct kpi
 			[]){{KPI(VALUE, "mae_worst", "mean worst error", mae_worst), .importance = KPI_OUTCOME,
-					.since = RELEASE(0, 9), .unit = UNIT_OF_VALUES, .shown = {.heading = "mae_worst", .decimals = 4},
+					.unit = UNIT_OF_VALUES, .shown = {.heading = "mae_worst", .decimals = 4},
 					.shown_with = "worst_exact",
 					.help =
 						"mean worst-case error: for each decided item, the largest error that the attackers could have "
 						"caused with any values. It is infinite if any such error is unbounded, and only a lower bound "
 						"unless `worst_exact` is 1. Needs `kpi.worst`"},
 		{KPI(SHARE, "corruption_rate_worst", "corruptible decisions", corruption_rate_worst), .importance = KPI_OUTCOME,
-			.since = RELEASE(0, 9), .share_of = "decided", .shown = {.heading = "corruptible", .decimals = 4},
-			.shown_with = "worst_exact",
+			.share_of = "decided", .shown = {.heading = "corruptible", .decimals = 4}, .shown_with = "worst_exact",
 			.help = "fraction of decisions that attackers could have corrupted, as defined by `corruption_rate`. It is "
 					"only a lower bound unless `worst_exact` is 1. Needs `kpi.worst`"},
-		{KPI(SHARE, "worst_exact", "runs with exact worst errors", worst_exact), .since = RELEASE(0, 9),
-			.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
+		{KPI(SHARE, "worst_exact", "runs with exact worst errors", worst_exact), .share_of = SHARE_OF_RUNS,
+			.neither_is_better = true, .traits = KPI_OF_SYSTEM,
 			.help =
 				"1 if the run's worst-case errors are exact, and 0 if they are only lower bounds, because they were "
 				"found by a search or an item closed without some report. Needs `kpi.worst`"},
-		{KPI(SHARE, "worst_unbounded", "runs with an unbounded error", worst_unbounded), .since = RELEASE(0, 9),
-			.share_of = SHARE_OF_RUNS,
+		{KPI(SHARE, "worst_unbounded", "runs with an unbounded error", worst_unbounded), .share_of = SHARE_OF_RUNS,
 			.help = "1 if attackers could have caused an unbounded error, so that `mae_worst` is infinite (`null` in "
 					"JSON), and 0 otherwise. Needs `kpi.worst`"},
-		{KPI(SHARE, "worst_partial", "runs whose worst case lacks reports", worst_partial), .since = RELEASE(1, 0),
-			.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
+		{KPI(SHARE, "worst_partial", "runs whose worst case lacks reports", worst_partial), .share_of = SHARE_OF_RUNS,
+			.neither_is_better = true, .traits = KPI_OF_SYSTEM,
 			.help = "1 if the worst-case analysis is incomplete, and 0 otherwise. It is incomplete if an item was "
 					"closed while a report was still missing. This includes a report that an attacker did not send, "
 					"but could have sent. Needs `kpi.worst`"},
-		{KPI(SHARE, "worst_history", "runs whose worst case has a history", worst_history), .since = RELEASE(1, 0),
-			.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
+		{KPI(SHARE, "worst_history", "runs whose worst case has a history", worst_history), .share_of = SHARE_OF_RUNS,
+			.neither_is_better = true, .traits = KPI_OF_SYSTEM,
 			.help = "1 if the worst-case errors depend on the run's history, because the scorer or the aggregator "
 					"remembers earlier items, and 0 otherwise. Another history could allow other errors. Needs "
 					"`kpi.worst`"},

@@ -8,7 +8,7 @@ const struct kpi_table connection_kpis = {
 	.kpis =
 		(const struct kpi[]){
 			{KPI(SHARE, "connection_busy", "use of a connection's window", connection_busy),
-				.traits = KPI_OF_SYSTEM | KPI_UTILISATION, .since = RELEASE(0, 3),
+				.traits = KPI_OF_SYSTEM | KPI_UTILISATION,
 				.help =
 					"utilisation of the busiest connection: the mean fraction of its `network.transport.window` that was "
 					"filled by data in flight"},

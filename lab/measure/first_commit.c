@@ -131,17 +131,16 @@ const struct kpi_table first_commit_kpis = {
 	.kpis =
 		(const struct kpi[]){
 			{KPI(TIME, "first_commit_latency_s", "mean latency until the first commit", first_commit_latency),
-				.since = RELEASE(0, 3), .shown = {.heading = "1st commit ms", .scale = 1e3, .decimals = 3},
+				.shown = {.heading = "1st commit ms", .scale = 1e3, .decimals = 3},
 				.help = "mean time from a request to its first commit by any honest validator, excluding the `warmup`. "
 						"Published benchmarks call this the end-to-end latency. Measured only with `mempool` or "
 						"`kpi.first_commit`"},
 			{KPI(TIME, "first_commit_consensus_s", "mean time from proposal to first commit", first_commit_consensus),
-				.since = RELEASE(0, 3),
 				.help =
 					"mean time from a proposal to its first commit by any honest validator, averaged over requests. "
 					"Published benchmarks call this the consensus latency. See also `first_commit_latency_s`"},
 			{KPI(VALUE, "first_commit_per_s", "throughput of first commits", first_commit_throughput),
-				.covers = COVERS_ALL, .traits = KPI_RATE, .unit = "1/s", .more_is_better = true, .since = RELEASE(0, 3),
+				.covers = COVERS_ALL, .traits = KPI_RATE, .unit = "1/s", .more_is_better = true,
 				.help = "requests committed per second by at least one honest validator, over the same period as "
 						"`steady_throughput_per_s`. See also `first_commit_latency_s`"},
 			{0}},

@@ -34,23 +34,23 @@ KPI_IS(worker_card_busy, busiest(run, worker_card_busy_share))
 
 const struct kpi_table mempool_kpis = {
 	.kpis = (const struct kpi[]){{KPI(COUNT, "batches", "batches", batches), .covers = COVERS_ALL,
-									 .neither_is_better = true, .since = RELEASE(0, 3),
+									 .neither_is_better = true,
 									 .help = "number of mempool batches whose digests were committed"},
 		{KPI(VALUE, "batch_requests_mean", "requests in a batch", batch_requests_mean), .neither_is_better = true,
-			.traits = KPI_OF_SYSTEM, .since = RELEASE(0, 3), .help = "mean number of requests in a mempool batch"},
-		{KPI(TIME, "batch_quorum_mean_s", "mean time to a batch's quorum", batch_quorum_mean), .since = RELEASE(0, 3),
+			.traits = KPI_OF_SYSTEM, .help = "mean number of requests in a mempool batch"},
+		{KPI(TIME, "batch_quorum_mean_s", "mean time to a batch's quorum", batch_quorum_mean),
 			.help =
 				"mean time until a mempool batch is acknowledged by a quorum, measured from when the batch is sealed"},
 		{KPI(COUNT, "batches_fetched", "batches fetched", batches_fetched), .covers = COVERS_ALL,
-			.since = RELEASE(0, 3), .shown = {.heading = "fetched", .decimals = 1, .not_zero = true},
+			.shown = {.heading = "fetched", .decimals = 1, .not_zero = true},
 			.help =
 				"number of mempool batches that had to be fetched, because a validator needed them for execution but "
 				"did not have them"},
 		{KPI(SHARE, "worker_processor_busy", "time in which a worker's CPU is busy", worker_processor_busy),
-			.traits = KPI_OF_SYSTEM | KPI_UTILISATION, .since = RELEASE(0, 3),
+			.traits = KPI_OF_SYSTEM | KPI_UTILISATION,
 			.help = "CPU utilisation of the busiest mempool worker, as a fraction of the run's time"},
 		{KPI(SHARE, "worker_card_busy", "time in which a worker's network interface is busy", worker_card_busy),
-			.traits = KPI_OF_SYSTEM | KPI_UTILISATION, .since = RELEASE(0, 3),
+			.traits = KPI_OF_SYSTEM | KPI_UTILISATION,
 			.help = "network utilisation of the busiest mempool worker: the fraction of time for which its network "
 					"interface was busy, sending or receiving, whichever is higher"},
 		{0}},

@@ -79,26 +79,16 @@ void run_row(const struct run_request *request, const struct run_summary *summar
 		} else if (kpi_is_stored(list->kpis[i])) {
 			cells[at++].real = summary->kpis[i];
 		}
-		if (i + 1 == list->n_before_digest) {
-			cells[at++].string = summary->digest;
-		}
-		if (i + 1 == list->n_before_idle) {
-			cells[at++].string = summary->idle_parts;
-			cells[at++].string = summary->idle_causes;
-		}
-		if (i + 1 == list->n_before_notes) {
-			cells[at++].string = summary->notes;
-		}
-		if (i + 1 == list->n_before_cause) {
-			cells[at++].string = cause_name(summary->left.cause);
-			cells[at++].string = summary->missing;
-			cells[at++].string = summary->note_records;
-		}
-		if (i + 1 == list->n_before_evidence) {
-			cells[at++].string = evidence_name(summary->left.evidence);
-			cells[at++].string = summary->acted_keys;
-		}
 	}
+	cells[at++].string = cause_name(summary->left.cause);
+	cells[at++].string = evidence_name(summary->left.evidence);
+	cells[at++].string = summary->missing;
+	cells[at++].string = summary->idle_parts;
+	cells[at++].string = summary->idle_causes;
+	cells[at++].string = summary->acted_keys;
+	cells[at++].string = summary->notes;
+	cells[at++].string = summary->note_records;
+	cells[at++].string = summary->digest;
 	assert(at == request->schemas->tables[TABLE_RUNS].n_columns);
 }
 

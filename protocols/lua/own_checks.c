@@ -326,7 +326,7 @@ static void add_kpi(lua_State *lua, struct scripted_protocol *made)
 	}
 	const char *column = arena_strdup(made->arena, made->declared.all[i].column), *name = column + strlen(OWN_PREFIX);
 	made->kpis[i] = (struct kpi){KPI(VALUE, column, name, kpi_values[i]), .shown = {.heading = name, .decimals = -4},
-		.help = made->declared.all[i].help, .since = RELEASE(0, 3)};
+		.help = made->declared.all[i].help};
 }
 
 /* `kpi(name, help, summary)` returns the function that records a value. */

@@ -30,6 +30,5 @@ const struct kpi_table pbft_kpis[] = {
 				{0}},
 		.view = VIEW_HONEST,
 		.everywhere = true,
-		.after = "proposals_refused",
 	},
 	{0}};

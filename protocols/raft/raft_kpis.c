@@ -24,6 +24,5 @@ const struct kpi_table raft_kpis[] = {
 				{0}},
 		.view = VIEW_RUN,
 		.everywhere = true,
-		.after = "steps_refused",
 	},
 	{0}};

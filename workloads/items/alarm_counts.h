@@ -25,9 +25,8 @@ extern const struct kpi_event first_alarm;
 		.help = "delay until the monitor's first correct alarm. It is measured from the first falsified report " \
 				"of the validator that the alarm flags, or from the start of the drift. Undefined if there was " \
 				"no correct alarm"}, \
-		{KPI(SHARE, "noticed", "runs with a noticed change", noticed), .since = RELEASE(0, 8), \
-			.share_of = SHARE_OF_RUNS, .more_is_better = true, .traits = KPI_OF_SYSTEM, \
-			.shown = {.heading = "noticed", .decimals = 2}, \
+		{KPI(SHARE, "noticed", "runs with a noticed change", noticed), .share_of = SHARE_OF_RUNS, \
+			.more_is_better = true, .traits = KPI_OF_SYSTEM, .shown = {.heading = "noticed", .decimals = 2}, \
 			.help = "1 if the monitor detected the attack or drift, and 0 if it had raised no correct alarm by the " \
 					"end of the run; undefined if there was nothing to detect"}, \
 		{KPI(TIME, "change_from_s", "beginning of the change", change_from), .repeats = KPI_REDUNDANT, \

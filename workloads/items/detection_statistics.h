@@ -36,7 +36,7 @@ extern const struct kpi items_detection_kpis[], items_scoring_kpis[];
 #define DETECTION_KPIS \
 	{.kpis = items_detection_kpis, .view = VIEW_CLIENTS, .everywhere = true, .after = "corruption_rate"}, \
 	{ \
-		.kpis = items_scoring_kpis, .view = VIEW_CLIENTS, .everywhere = true, .after = "simulated_s" \
+		.kpis = items_scoring_kpis, .view = VIEW_CLIENTS, .everywhere = true, .after = "lies_from_s" \
 	}
 
 #pragma GCC visibility pop

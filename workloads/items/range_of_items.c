@@ -187,5 +187,4 @@ static double outside_share(const struct measured *run)
 	return range_outside_share(((const struct items_outside *)run->application)->range);
 }
 
-/* `readings` has had this column since release 0.3. */
-const struct kpi items_range_kpis[] = {RANGE_KPI(outside_share, RELEASE(0, 5)), {0}};
+const struct kpi items_range_kpis[] = {RANGE_KPI(outside_share), {0}};

@@ -37,7 +37,7 @@ extern const struct column classes_columns[], confusion_columns[];
 /* The members of the KPI's entry. */
 #define MACRO_F1_KPI(function) \
 	KPI(SHARE, "macro_f1", "macro-F1", function), \
-		.covers = COVERS_FINISHED, .traits = KPI_OF_MODEL, .more_is_better = true, .since = RELEASE(0, 7), \
+		.covers = COVERS_FINISHED, .traits = KPI_OF_MODEL, .more_is_better = true, \
 		.help = "macro-averaged F1 score, over all classes that occur as a true or a predicted label. It is " \
 				"measured on the same decisions or final models as `accuracy`"
 

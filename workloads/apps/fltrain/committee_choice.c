@@ -262,8 +262,8 @@ double committee_report(struct outside *outside, const struct fltrain_shared *sh
 KPI_VALUE(captured_rounds, TRAINING->shared->committee == NULL ? real_nan() : TRAINING->n_captured);
 
 const struct kpi committee_kpis[] = {
-	{KPI(VALUE, "captured_rounds", "captured rounds", captured_rounds), .since = RELEASE(0, 7),
-		.importance = KPI_OUTCOME, .shown = {.heading = "captured", .decimals = 1}, .shown_with = "captured_rounds",
+	{KPI(VALUE, "captured_rounds", "captured rounds", captured_rounds), .importance = KPI_OUTCOME,
+		.shown = {.heading = "captured", .decimals = 1}, .shown_with = "captured_rounds",
 		.help = "number of rounds with a majority of attackers on the `committee`, in `fltrain`. Only completed "
 				"rounds are counted, and a node is treated as an attacker even while its attack is not active"},
 	{0},

@@ -230,9 +230,8 @@ static double rounds_over_bound(const struct measured *run)
 	return training->own_models != NULL ? real_nan() : range_n_over_bound(training->range);
 }
 
-const struct kpi gradient_range_kpis[] = {RANGE_KPI(outside_share, RELEASE(0, 5)),
+const struct kpi gradient_range_kpis[] = {RANGE_KPI(outside_share),
 	{KPI(VALUE, "rounds_over_bound", "rounds with too many attackers", rounds_over_bound), .covers = COVERS_ALL,
-		.since = RELEASE(0, 5),
 		.help = "number of rounds with too many falsified gradients in `fltrain`, that is, more than the aggregator "
 				"and its `before` steps tolerate. Gradients are counted before the scorer rejects any. NaN with "
 				"`exchange`, or if no such bound is known, as for a mean after clipping"},

@@ -135,20 +135,20 @@ KPI_VALUE(model_distance, SPREAD.distance);
 
 const struct kpi model_spread_kpis[] = {
 	{KPI(SHARE, "accuracy_mean", "mean accuracy", accuracy_mean), .repeats = "accuracy", .traits = KPI_OF_MODEL,
-		.more_is_better = true, .since = RELEASE(0, 5),
+		.more_is_better = true,
 		.help = "mean test accuracy of the honest nodes' final models, for nodes that are still running. Only for "
 				"`fltrain` with one session"},
 	{KPI(SHARE, "accuracy_worst_node", "accuracy of the worst node", accuracy_worst_node), .repeats = "accuracy",
-		.traits = KPI_OF_MODEL, .more_is_better = true, .since = RELEASE(0, 5),
-		.shown = {.heading = "worst node", .decimals = 3}, .shown_with = "rounds_unmixed",
+		.traits = KPI_OF_MODEL, .more_is_better = true, .shown = {.heading = "worst node", .decimals = 3},
+		.shown_with = "rounds_unmixed",
 		.help = "lowest test accuracy among the final models of the honest nodes that are still running. Only for "
 				"`fltrain` with one session"},
 	{KPI(SHARE, "accuracy_of_mean", "accuracy of the averaged model", accuracy_of_mean), .repeats = KPI_REDUNDANT,
-		.traits = KPI_OF_MODEL, .more_is_better = true, .since = RELEASE(0, 5),
+		.traits = KPI_OF_MODEL, .more_is_better = true,
 		.help = "test accuracy of the averaged model, whose weights are the mean of the honest nodes' final models "
 				"(see `accuracy_mean`)"},
 	{KPI(VALUE, "model_distance", "distance from the mean model", model_distance), .traits = KPI_OF_MODEL,
-		.since = RELEASE(0, 5), .shown = {.heading = "distance", .decimals = -3}, .shown_with = "rounds_unmixed",
+		.shown = {.heading = "distance", .decimals = -3}, .shown_with = "rounds_unmixed",
 		.help = "how far the honest nodes' models are apart: the root mean square of their Euclidean distances from "
 				"their mean. As in `accuracy_mean`, only nodes that are still running are included"},
 	{0},

@@ -240,10 +240,10 @@ KPI_VALUE(clients_lost, CLIENTS == NULL ? real_nan() : (double)CLIENTS->n_lost);
 KPI_VALUE(clients_late, CLIENTS == NULL ? real_nan() : (double)CLIENTS->n_late);
 
 const struct kpi cohort_kpis[] = {
-	{KPI(VALUE, "clients_lost", "clients that dropped out", clients_lost), .covers = COVERS_ALL, .since = RELEASE(0, 6),
+	{KPI(VALUE, "clients_lost", "clients that dropped out", clients_lost), .covers = COVERS_ALL,
 		.help = "number of sampled clients that dropped out, summed over the completed rounds of `fltrain` with a "
 				"`population`"},
-	{KPI(VALUE, "clients_late", "late clients", clients_late), .covers = COVERS_ALL, .since = RELEASE(0, 6),
+	{KPI(VALUE, "clients_late", "late clients", clients_late), .covers = COVERS_ALL,
 		.help = "number of sampled clients that were too slow: they did not drop out, but their gradient arrived "
 				"after the round had ended. Only for `fltrain` with a `population`"},
 	{0},

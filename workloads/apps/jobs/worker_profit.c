@@ -160,15 +160,14 @@ KPI_VALUE(workers_punished, ((const struct market *)run->application)->n_honest_
 
 const struct kpi worker_profit_kpis[] = {
 	{KPI(VALUE, "job_profit_honest", "profit from a computed job", job_profit_honest), .traits = KPI_OF_SYSTEM,
-		.unit = "ether", .since = RELEASE(0, 3), .more_is_better = true,
+		.unit = "ether", .more_is_better = true,
 		.help = "mean profit of a worker from a job done honestly in the `jobs` workload: its pay minus `costs.job`, "
 				"gas and slashed stake"},
 	{KPI(VALUE, "job_profit_lazy", "profit from a job with cheating", job_profit_lazy), .traits = KPI_OF_SYSTEM,
-		.unit = "ether", .since = RELEASE(0, 3),
+		.unit = "ether",
 		.help = "mean profit of a worker from a job on which it cheats, for example by being lazy, in the `jobs` "
 				"workload"},
 	{KPI(COUNT, "workers_punished", "honest workers punished", workers_punished), .covers = COVERS_ALL,
-		.since = RELEASE(0, 3),
 		.help = "number of honest workers that were punished in the `jobs` workload: they never cheated, but lost "
 				"stake or were barred from further jobs"},
 	{0},

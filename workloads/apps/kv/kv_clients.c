@@ -300,7 +300,6 @@ KPI_VALUE(retries, (double)((const struct kv_clients *)run->application)->n_retr
 const struct kpi_table kv_kpis[] = {
 	{
 		.everywhere = true,
-		.after = "fast_commits",
 		.kpis =
 			(const struct kpi[]){
 				{KPI(COUNT, "aborts", "aborts", aborts), .covers = COVERS_ALL,

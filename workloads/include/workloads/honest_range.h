@@ -101,10 +101,10 @@ double range_n_over_bound(const struct range_watch *watch);
 /* The share of the compared numbers that were outside; NaN: there were none. */
 double range_outside_share(const struct range_watch *watch);
 
-#define RANGE_KPI(value_, since_) \
+#define RANGE_KPI(value_) \
 	{ \
 		KPI(SHARE, "outside_honest", "decisions outside the honest range", value_), \
-			.share_of = "decided", .since = (since_), \
+			.share_of = "decided", \
 			.help = "fraction of decisions outside the honest range, that is, below or above all honest reports. For " \
 					"class labels, it counts decisions that no honest validator reported. Each component of a vector " \
 					"or gradient is treated as a separate decision" \
