@@ -7,15 +7,10 @@
 
 extern const struct column source_column;
 
-/* The place of this column, which is one of the last two; 0: the table lacks it. */
-static inline size_t source_place(const struct table_schema *schema)
+/* Does the table have this column? It is always the last one. */
+static inline bool has_source_column(const struct table_schema *schema)
 {
-	for (size_t i = schema->n_columns - 1; i > 0 && i + 2 >= schema->n_columns; i--) {
-		if (schema->columns[i].help == source_column.help) {
-			return i;
-		}
-	}
-	return 0;
+	return schema->columns[schema->n_columns - 1].help == source_column.help;
 }
 
 /* The column with the validator's number; -1: there is none. */

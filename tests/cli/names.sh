@@ -1,7 +1,7 @@
 #!/bin/sh
 # Prints all names that the program $1 offers, a line for each thing that has names: keys, kinds with their parameters and
 # choices, messages, KPIs, tables with their columns, and commands with their options. earlier/names is the output for the
-# latest release, which `./dev kept release` writes.
+# latest release.
 for list in $("$1" list | sed -n 's/^\([a-z]*\) .*/\1/p') keys; do
 	"$1" list --long "$list" | awk -v list="$list" '
 	function add(word) { if (!((thing, word) in seen)) { seen[thing, word]; names = names " " word } }
@@ -20,10 +20,6 @@ for list in $("$1" list | sed -n 's/^\([a-z]*\) .*/\1/p') keys; do
 	/short form: `replications: N`/ { add("replications") }
 	END { end() }'
 done
-# A choice of the latest release that has become a list of its own.
-"$1" list models | sed -n 's/^  \([a-z-]*\): .*/workloads\/fltrain model=\1/p'
-# Keys of one attack that have become common ones.
-"$1" list backdoor --json | grep -o '"name": "[a-z]*_round"' | sed 's/.* "\(.*\)"/attacks\/backdoor \1/'
 for protocol in $("$1" list protocols | sed -n '/external/d; s/^  \([a-z-]*\): .*/\1/p'); do
 	echo "messages/$protocol" $("$1" trace textbook-pbft --set sweep=none --set protocol="$protocol" --kind '?' 2>&1 |
 		sed -n 's/.*there are//; s/,//gp')

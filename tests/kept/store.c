@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 
 static void copy_name(char name[NAME_BYTES], const char *text, size_t n_bytes)
 {
@@ -39,8 +38,7 @@ static void read_row(struct store *store, const char *path, char *rest)
 
 static void read_headings(struct store *store, char *rest)
 {
-	const char *stamp = strsep(&rest, "\t");
-	copy_name(store->stamp, stamp, strlen(stamp));
+	strsep(&rest, "\t"); /* the heading of the names */
 	while (rest != NULL) {
 		const char *heading = strsep(&rest, "\t");
 		assert(store->n_columns < COLUMNS_MAX);
@@ -72,11 +70,6 @@ struct store *store_read(const char *path, const char *folder)
 	return store;
 }
 
-void store_close(struct store *store)
-{
-	munmap(store, sizeof(*store));
-}
-
 char *store_cell(struct store *store, size_t i, const char *column)
 {
 	size_t k = 0;
@@ -94,7 +87,7 @@ void store_write(const struct store *store, const char *path)
 {
 	FILE *out = fopen(path, "w");
 	assert(out != NULL);
-	fputs(store->stamp, out);
+	fputs("scenario", out);
 	for (size_t k = 0; k < store->n_columns; k++) {
 		fprintf(out, "\t%s", store->columns[k]);
 	}

@@ -11,7 +11,6 @@
 
 struct store {
 	size_t n_cases, n_columns, n_changed, n_failed, n_without_lua, n_new, n_removed;
-	char stamp[NAME_BYTES]; /* the file's first cell, which names a release */
 	char names[CASES_MAX][NAME_BYTES];
 	bool has_row[CASES_MAX];
 	char columns[COLUMNS_MAX][NAME_BYTES];
@@ -20,7 +19,6 @@ struct store {
 
 /* Unpacks the scenarios with folder_enter, and reads their rows from `path`. A missing file gives a store without rows. */
 struct store *store_read(const char *path, const char *folder);
-void store_close(struct store *store);
 /* Returns the cell of scenario `i`, and adds the column if it is new. */
 char *store_cell(struct store *store, size_t i, const char *column);
 void store_write(const struct store *store, const char *path);

@@ -1,13 +1,12 @@
 /* The stored scenarios keep their results.
  *
- *     test_kept numbers                  compares the results, as a test
- *     test_kept numbers --accept         stores today's values in place of those that differ, and all of new scenarios
- *     test_kept numbers --release STAMP  also stores new columns for the old scenarios; the file begins with the stamp
+ *     test_kept numbers           compares the results, as a test
+ *     test_kept numbers --accept  stores today's results, and prints those that differ
  *
  * numbers.tsv has a row for each scenario, and a column for each column of `runs` and for each other table, such as
- * `/decisions`. A table's cell has its number of columns, its number of rows and a digest. Only so many columns enter
- * the digest later, since new columns come last. The columns `?check`, `?run` and `?notes` say which notes and errors
- * appear, without their words. An empty cell is not compared: the scenario had no such column when it was stored. */
+ * `/decisions`. A table's cell has its number of columns, its number of rows and a digest, which does not depend on the
+ * order of the columns. The columns `?check`, `?run` and `?notes` say which notes and errors appear, without their words.
+ * An empty cell is not compared: the scenario had no such column when it was stored. */
 #include "isolated.h"
 #include "store.h"
 #include "test.h"
@@ -20,10 +19,6 @@
 #include <xxhash.h>
 
 #define NUMBERS_PATH SOURCE_FOLDER "/tests/kept/numbers.tsv"
-
-enum mode { COMPARE, ACCEPT, RELEASE };
-
-static enum mode mode;
 
 /* --- Results as text --- */
 
@@ -46,17 +41,14 @@ static void write_cell(char text[CELL_BYTES], union cell cell, enum column_type 
 	}
 }
 
-static void write_table(char text[CELL_BYTES], const struct outcome *outcome, enum table_id id, size_t n_columns)
+static void write_table(char text[CELL_BYTES], const struct outcome *outcome, enum table_id id)
 {
 	const struct table_schema *schema = &outcome->schemas.tables[id];
 	const struct block *block = &outcome->blocks.tables[id];
-	if (n_columns == 0 || n_columns > schema->n_columns) {
-		n_columns = schema->n_columns;
-	}
-	uint64_t digest = 0;
-	for (size_t k = 0; k < n_columns; k++) {
+	uint64_t sum = 0;
+	for (size_t k = 0; k < schema->n_columns; k++) {
 		const struct column *column = &schema->columns[k];
-		digest = XXH3_64bits_withSeed(column->name, strlen(column->name), digest);
+		uint64_t digest = XXH3_64bits(column->name, strlen(column->name));
 		for (size_t row = 0; row < block->n_rows; row++) {
 			const union cell cell = block_get(block, schema, row, k);
 			if (column->type == COLUMN_STRING) {
@@ -65,8 +57,9 @@ static void write_table(char text[CELL_BYTES], const struct outcome *outcome, en
 				digest = XXH3_64bits_withSeed(&cell.integer, sizeof(cell.integer), digest);
 			}
 		}
+		sum += digest;
 	}
-	snprintf(text, CELL_BYTES, "%zux%zu:%08" PRIx32, n_columns, block->n_rows, (uint32_t)digest);
+	snprintf(text, CELL_BYTES, "%zux%zu:%08" PRIx32, schema->n_columns, block->n_rows, (uint32_t)sum);
 }
 
 /* What the run adds to the notes: how a guarantee failed, and why parts had no effect. */
@@ -91,7 +84,7 @@ static void write_codes(char text[CELL_BYTES], const struct run_summary *summary
 }
 
 /* Today's value of a stored column. */
-static void write_value(char text[CELL_BYTES], const struct trial *trial, const char *column, const char *kept)
+static void write_value(char text[CELL_BYTES], const struct trial *trial, const char *column)
 {
 	const struct outcome *outcome = &trial->outcome;
 	const struct table_schema *runs = &outcome->schemas.tables[TABLE_RUNS];
@@ -107,7 +100,7 @@ static void write_value(char text[CELL_BYTES], const struct trial *trial, const 
 	} else if (*column == '/') {
 		const enum table_id id = run_schemas_find(&outcome->schemas, column + 1);
 		if (id != TABLE_NONE) {
-			write_table(text, outcome, id, strtoul(kept, NULL, 10));
+			write_table(text, outcome, id);
 		}
 	} else if (schema_find(runs, column) >= 0) {
 		const size_t k = (size_t)schema_find(runs, column);
@@ -119,7 +112,7 @@ static void write_value(char text[CELL_BYTES], const struct trial *trial, const 
 
 static void store_value(struct store *store, size_t i, const struct trial *trial, const char *column)
 {
-	write_value(store_cell(store, i, column), trial, column, "");
+	write_value(store_cell(store, i, column), trial, column);
 }
 
 /* These columns of `runs` change if a sentence for people is reworded. */
@@ -160,7 +153,7 @@ static void compare(struct store *store, size_t i, const struct trial *trial)
 		if (*kept == '\0') {
 			continue;
 		}
-		write_value(today, trial, store->columns[k], kept);
+		write_value(today, trial, store->columns[k]);
 		if (strcmp(today, kept) != 0) {
 			if (!has_changed) {
 				printf("CHANGED: %s/%s\n%s%s", WORK_FOLDER, store->names[i], trial->side.text, trial->said);
@@ -177,8 +170,8 @@ static void compare(struct store *store, size_t i, const struct trial *trial)
 static void announce(struct store *store, size_t i, const struct trial *trial)
 {
 	char verdict[CELL_BYTES], codes[CELL_BYTES];
-	write_value(verdict, trial, "verdict", "");
-	write_value(codes, trial, "?notes", "");
+	write_value(verdict, trial, "verdict");
+	write_value(codes, trial, "?notes");
 	printf("NEW: %s/%s: verdict %s, notes: %s\n%s", WORK_FOLDER, store->names[i], verdict, codes, trial->said);
 	store->n_new++;
 }
@@ -207,16 +200,13 @@ static void run_case(void *context, size_t i)
 		store_all(store, i, &trial);
 	} else if (!trial_has_other_digits(&trial)) {
 		compare(store, i, &trial);
-		if (mode == RELEASE) {
-			store_all(store, i, &trial);
-		}
+		store_all(store, i, &trial);
 	}
 	outcome_close(&trial.outcome);
 }
 
-static struct store *run_all(enum mode wanted)
+static struct store *run_all(void)
 {
-	mode = wanted;
 	struct store *store = store_read(NUMBERS_PATH, WORK_FOLDER);
 	isolated_run(&(struct isolated){store->n_cases, run_case, failed, store});
 	printf("Of %zu stored scenarios, %zu are new, %zu have changed and %zu have failed.\n", store->n_cases,
@@ -227,7 +217,7 @@ static struct store *run_all(enum mode wanted)
 TEST(the_stored_scenarios_keep_their_results)
 {
 	unsetenv("SYNOD_LUA_WANTED"); /* a missing Lua must not excuse the other scenarios */
-	const struct store *store = run_all(COMPARE);
+	const struct store *store = run_all();
 	if (store->n_changed > 0) {
 		printf("If the old results were wrong, run `./dev kept`, and say why in the commit.\n");
 	}
@@ -245,15 +235,11 @@ TESTS_MAIN(argc, argv)
 	if (argc == 1) {
 		return tests_run();
 	}
-	const bool is_release = argc == 3 && strcmp(argv[1], "--release") == 0;
-	if (strcmp(argv[1], "--accept") != 0 && !is_release) {
-		fprintf(stderr, "the option is --accept or --release STAMP, not %s\n", argv[1]);
+	if (strcmp(argv[1], "--accept") != 0) {
+		fprintf(stderr, "the option is --accept, not %s\n", argv[1]);
 		return 2;
 	}
-	struct store *store = run_all(is_release ? RELEASE : ACCEPT);
-	if (is_release) {
-		snprintf(store->stamp, sizeof(store->stamp), "%s", argv[2]);
-	}
+	struct store *store = run_all();
 	if (store->n_failed == 0) {
 		store_write(store, NUMBERS_PATH);
 	}
