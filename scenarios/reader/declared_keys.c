@@ -5,7 +5,7 @@
 #include "base/own_keys.h"
 #include "normalise_spelling.h"
 #include "sweep.h"
-#include "versioned_defaults.h"
+#include "replaced_defaults.h"
 #include "workloads/rewards.h"
 #include "workloads/rule_program.h"
 #include "workloads/rules.h"

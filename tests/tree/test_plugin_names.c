@@ -16,7 +16,6 @@ static struct {
 	const char *path, *text, *reason;
 	bool needed;
 } allowed[] = {
-	{"scenarios/reader/versioned_defaults.c", NULL, "the table of earlier defaults"},
 	{"results/older_settings.c", NULL, "the facts of plugins in files from before 0.6"},
 	{"studies/bench/fixed_cases.c", NULL, "the scenarios of benchmarks"},
 	{"studies/bench/kernels.c", NULL, "the scenario of a benchmark"},

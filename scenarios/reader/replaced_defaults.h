@@ -9,8 +9,8 @@
  * is for all protocols, and the line `scenario` for the scenario's own keys. The text in a result file ends with such
  * a map, so that its settings stay the same when a later version changes a default. Lines and keys that name nothing are
  * ignored, since a stored map may come from any version. */
-#ifndef VERSIONED_DEFAULTS_H
-#define VERSIONED_DEFAULTS_H
+#ifndef REPLACED_DEFAULTS_H
+#define REPLACED_DEFAULTS_H
 
 #include "params.h"
 

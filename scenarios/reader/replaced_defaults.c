@@ -1,4 +1,4 @@
-#include "versioned_defaults.h"
+#include "replaced_defaults.h"
 
 #include "workloads/rule_program.h"
 
@@ -124,7 +124,7 @@ void defaults_use(struct reader *reader, const struct tree *map)
 	if (map->kind != TREE_MAP) {
 		diagnostics_error(reader->diagnostics, map->place,
 			"defaults must be a map, got %s: remove the key, or write `{}` for the current defaults. To get the numbers of "
-			"another release, run that release",
+			"another release, run that release (see docs/upgrading.md)",
 			map->kind == TREE_SCALAR ? excerpt(map->text).text : "a list");
 		return;
 	}
