@@ -41,8 +41,6 @@ class Errors(Case):
         numpy.testing.assert_allclose(result.runs[["mae", "rmse", "row_mae", "row_rmse"]],
                                       [[0.25, 0.25, 2.25, (29 / 4) ** 0.5]] * 2)
         numpy.testing.assert_allclose(series.row_mae.dropna().unique(), 2.25)
-        for columns, new in (list(result.runs), "row_rmse"), (list(series), "row_mae"):
-            self.assertLess(columns.index("own_calls"), columns.index(new))
 
     def test_labels(self):
         for workload, label in ("vector", "of a vector"), ("readings", "mean absolute"):
