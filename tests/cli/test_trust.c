@@ -65,7 +65,7 @@ TEST(a_role_keeps_its_colour_in_a_selection)
 TEST(the_caption_names_troubled_runs)
 {
 	write_study();
-	expect(RUN "--set 'faults=[{kind: crash, nodes: [3, 4, 5, 6], from: 1.5 s}]' --set series.window=1s; " PLOT
+	expect(RUN "--set 'faults=[{kind: crash, nodes: [3, 4, 5, 6], from: 1.5 s}]'; " PLOT
 			   "--by node && grep -c '†: some runs' f.gp",
 		0, NULL);
 }
@@ -94,12 +94,10 @@ TEST(refusals_name_the_missing_scores)
 		"only some runs are trainings");
 }
 
-/* The scenario that is printed for people omits the key, because setting it would change the table. */
-TEST(the_json_of_check_has_the_default_window)
+TEST(check_prints_the_default_window)
 {
 	write_study();
-	expect("$SYNOD check s.yaml --json | tr -d ' \\n'", 0, "\"series\":{\"window\":\"1s\"}");
-	expect("$SYNOD check s.yaml >printed.yaml && ! grep '^series' printed.yaml", 0, NULL);
+	expect("$SYNOD check s.yaml | grep -A 1 '^series'", 0, "window: 1 s");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
