@@ -52,7 +52,7 @@ draw heat robust-training robust-training --kpi accuracy --x workload.shards --b
 draw box crash gallery/box
 draw violin crash gallery/violin
 draw cost compare-protocols cost
-draw pareto questions/02-throughput gallery/pareto \
+draw pareto questions/02-saturation gallery/pareto --set='zip={}' --set='claims=[]' \
 	--set='sweep={protocol.batch: [8, 16, 32], workload.arrivals.rate: {from: 1000 /s, to: 6000 /s, step: 1000 /s}}' --log y
 draw latency-cdf compare-protocols gallery/latency-cdf
 draw path crash gallery/path --set='record=[path]'

@@ -9,7 +9,7 @@ folder=$2
 mkdir -p "$folder"
 shift 2
 [ $# != 0 ] || set -- textbook-pbft three-attacks crash sensors wan-regions byzantine-limit-safety 02-saturation \
-	02-throughput 04-liars 08-partitions 19-worst-aggregator selfish-mining "$folder/awkward.yaml" "$folder/long.yaml" \
+	04-liars 19-worst-aggregator selfish-mining "$folder/awkward.yaml" "$folder/long.yaml" \
 	"$folder/search.yaml" "$folder/sample.yaml"
 
 scenario() {
