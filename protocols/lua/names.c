@@ -127,22 +127,22 @@ bool scripted_uses(const struct script_file *file, const char *name)
 	return uses;
 }
 
-static const char *const later_calls[] = {"broadcast", "coin", "collect", "collected", "fitting", "hash", "invariant",
-	"kpi", "leader_of", "lie", "recovery", "signed", "size", "stake", "stored", "verify", "submitted", "revealed",
-	/* since 0.5 */ "count_votes", "decode", "encode", "is_fragment", "recovered", NULL};
-#define N_OF_RELEASE_4 18
-#define N_KNOWN_TO_LIBRARIES 16 /* libraries are older than the other calls */
+/* The optional calls, whose names a script may take for global variables of its own. */
+static const char *const optional_calls[] = {"broadcast", "coin", "collect", "collected", "count_votes", "decode",
+	"encode", "fitting", "hash", "invariant", "is_fragment", "kpi", "leader_of", "lie", "recovered", "recovery",
+	"revealed", "signed", "size", "stake", "stored", "submitted", "verify"};
+#define N_OPTIONAL_CALLS (sizeof(optional_calls) / sizeof(*optional_calls))
 
 /* A name that is also called, or that a library may call, is only assigned as the parameter of a function. */
 uint32_t scripted_find_hidden(const struct script_file *file)
 {
+	static_assert(N_OPTIONAL_CALLS <= 32, "each call has a bit");
+	if (occurrences(file->text, "require") == CALLED) {
+		return 0;
+	}
 	uint32_t hidden = 0;
-	bool requires = occurrences(file->text, "require") == CALLED;
-	for (unsigned i = 0; i < N_OF_RELEASE_4; i++) {
-		if (requires && i < N_KNOWN_TO_LIBRARIES) {
-			continue;
-		}
-		unsigned found = occurrences(file->text, later_calls[i]);
+	for (unsigned i = 0; i < N_OPTIONAL_CALLS; i++) {
+		unsigned found = occurrences(file->text, optional_calls[i]);
 		hidden |= (found & (ASSIGNED | DECLARED | CALLED)) == ASSIGNED ? 1u << i : 0;
 	}
 	return hidden;
@@ -157,65 +157,16 @@ static unsigned occurrences_in_all(const struct script_file *file, const char *n
 	return found;
 }
 
-/* A file that uses the name in any other way may expect nil, even if it also calls it: `if encode then encode(x) end`. One
- * file that only calls it suffices, so that another file can wrap the function. */
-static bool is_uncalled(const struct script_file *file, const char *name)
-{
-	bool is_called = occurrences(file->text, name) == CALLED;
-	for (const struct script_library *library = file->libraries; library != NULL; library = library->next) {
-		is_called |= occurrences(library->text, name) == CALLED;
-	}
-	return !is_called || (occurrences_in_all(file, name) & ASSIGNED) != 0;
-}
-
 bool scripted_only_calls(const struct script_file *file, const char *name)
 {
 	return occurrences_in_all(file, name) == CALLED;
-}
-
-uint32_t scripted_find_uncalled(const struct script_file *file)
-{
-	static_assert(sizeof(later_calls) / sizeof(*later_calls) <= 32 + 1, "each call has a bit");
-	uint32_t hidden = 0;
-	for (unsigned i = N_OF_RELEASE_4; later_calls[i] != NULL; i++) {
-		hidden |= is_uncalled(file, later_calls[i]) ? 1u << i : 0;
-	}
-	return hidden;
-}
-
-/* `__index` of the library, with the newer calls in its upvalue. */
-static int find_newer(lua_State *lua)
-{
-	lua_pushvalue(lua, 2);
-	if (lua_rawget(lua, lua_upvalueindex(1)) == LUA_TNIL) {
-		return 1;
-	}
-	const struct script_file *file = script_file_of(lua);
-	script_spend(lua, (int64_t)strlen(file->text), 0);
-	return is_uncalled(file, lua_tostring(lua, 2)) ? 0 : 1;
-}
-
-void scripted_hide_unread(lua_State *lua)
-{
-	const int library = lua_gettop(lua);
-	lua_newtable(lua);
-	lua_newtable(lua);
-	for (unsigned i = N_OF_RELEASE_4; later_calls[i] != NULL; i++) {
-		lua_getfield(lua, library, later_calls[i]);
-		lua_setfield(lua, -2, later_calls[i]);
-		lua_pushnil(lua);
-		lua_setfield(lua, library, later_calls[i]);
-	}
-	lua_pushcclosure(lua, find_newer, 1);
-	lua_setfield(lua, -2, "__index");
-	lua_setmetatable(lua, library);
 }
 
 void scripted_hide(lua_State *lua, uint32_t hidden)
 {
 	for (; hidden != 0; hidden &= hidden - 1) {
 		lua_pushnil(lua);
-		lua_setfield(lua, -2, later_calls[__builtin_ctz(hidden)]);
+		lua_setfield(lua, -2, optional_calls[__builtin_ctz(hidden)]);
 	}
 }
 

@@ -114,14 +114,13 @@ TEST(mistakes_are_named)
 	expect_of("encode(t, 1)[0].index = 1", "", 1, "a fragment can't be changed");
 }
 
-TEST(older_scripts_keep_their_variables_and_functions)
+TEST(a_call_can_be_passed_as_a_value)
 {
-	expect_of("assert(encode == nil and is_fragment == nil)\n"
-			  "decode = decode or tostring\nassert(decode(7) == '7')",
-		"", 0, "completed");
-	expect_of("if encode then encode(1) end\n"
-			  "do local recovered = function() end; recovered() end\nassert(not recovered)",
-		"", 0, "completed");
+	expect_of("assert(not select(2, pcall(is_fragment, 7)))", "", 0, "completed");
+}
+
+TEST(a_script_keeps_its_own_variables_and_functions)
+{
 	write_file("own.lua",
 		"assert(encode == nil)\nfunction decode(x) return x end\n"
 		"function request(t) encode = t; commit(t + 1, decode(encode)) end\n");

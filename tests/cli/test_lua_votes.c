@@ -87,7 +87,7 @@ TEST(mistakes_are_named)
 	expect_calls("{'vote', at = 3}", "count_votes{'skip', at = 1}", "", 1, "where the file begins");
 }
 
-TEST(an_older_script_keeps_its_variable)
+TEST(a_script_keeps_its_variable)
 {
 	write_file("votes.lua", "function request(t) count_votes = (count_votes or 0) + 1; commit(count_votes, t) end\n");
 	expect(RUN, 0, "completed");
