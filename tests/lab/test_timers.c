@@ -186,7 +186,7 @@ TEST(events_of_modules)
 	static const struct {
 		void (*arrives)(struct outside *outside, void *state, uint32_t item);
 		void (*happens)(struct outside *outside, void *state, uint64_t what);
-		bool is_taken_for_deadline;
+		bool is_unhandled;
 	} cases[] = {
 		{arrives_with_timer, items_happens, false},
 		{arrives_with_number, count_event, false},
@@ -204,10 +204,9 @@ TEST(events_of_modules)
 		workload->plugin = &app.app.plugin;
 		n_events = 0;
 		struct outcome *outcome = study_run(study, 0, 0);
-		assert_int_equal(n_events, cases[i].is_taken_for_deadline ? 0 : 5);
-		assert_near(kpi(outcome, "latency_mean_s"), cases[i].is_taken_for_deadline ? .1 : 1, 1e-9);
-		assert_int_equal(
-			strstr(outcome->summary.note_records, "unhandled-event") != NULL, cases[i].is_taken_for_deadline);
+		assert_int_equal(n_events, cases[i].is_unhandled ? 0 : 5);
+		assert_near(kpi(outcome, "latency_mean_s"), 1, 1e-9);
+		assert_int_equal(strstr(outcome->summary.note_records, "unhandled-event") != NULL, cases[i].is_unhandled);
 		outcome_destroy(outcome);
 		workload->plugin = vector;
 	}
