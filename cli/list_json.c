@@ -194,14 +194,8 @@ bool list_json(const char *const *wanted, size_t n_wanted)
 	struct lister lister = {.json = {.out = stdout}, .wanted = wanted, .n_wanted = n_wanted};
 	const struct registry *registries[REGISTRIES_MAX];
 	size_t n = scenario_registries(registries, REGISTRIES_MAX);
-	const struct registry *data = NULL; /* last, after the lists of version 0.2 */
-	size_t i = 0;
-	for (; i < n && registries[i] != &mempool_registry; i++) { /* this is the first of the newer registries */
-		if (strcmp(registries[i]->plural, "datasets") == 0) {
-			data = registries[i];
-		} else {
-			add_plugins(&lister, registries[i]);
-		}
+	for (size_t i = 0; i < n; i++) {
+		add_plugins(&lister, registries[i]);
 	}
 	for (const struct param *param = scenario_params; param->name != NULL; param++) {
 		if (begin_entry(&lister, "keys", param->name, param->help)) {
@@ -212,18 +206,9 @@ bool list_json(const char *const *wanted, size_t n_wanted)
 	add_kpis(&lister);
 	add_tables(&lister);
 	add_scenarios(&lister);
-	if (data != NULL) {
-		add_plugins(&lister, data);
-	}
-	for (; i < n && strcmp(registries[i]->plural, "memberships") != 0; i++) { /* the notes are older than this one */
-		add_plugins(&lister, registries[i]);
-	}
 	if (n_wanted == 0 || is_wanted(&lister, "notes") ||
 		!lister.begun) { /* a KPI or a key takes precedence over a code */
 		add_notes(&lister);
-	}
-	for (; i < n; i++) {
-		add_plugins(&lister, registries[i]);
 	}
 	end_list(&lister);
 	if (lister.begun) {

@@ -1,8 +1,6 @@
 /* Lists all registries that a scenario can refer to, by following the parameters for plugins, and all tables. */
 #include "scenarios/scenario.h"
 
-#include "engine/client_places.h"
-#include "engine/transport.h"
 #include "workloads/app.h"
 #include "workloads/rewards.h"
 #include "workloads/workload.h"
@@ -29,20 +27,7 @@ static size_t find(const struct param *table, const struct registry **out, size_
 
 size_t scenario_registries(const struct registry **out, size_t max)
 {
-	size_t n = find(scenario_params, out, 0, max);
-	/* In the order of the scenario's keys, except for a rarely used one, and for those that version 0.2 lacks. */
-	const char *const last[] = {precision_registry.plural, mempool_registry.plural, transport_registry.plural,
-		client_places_registry.plural, "committees", "memberships"};
-	for (size_t k = 0; k < sizeof(last) / sizeof(last[0]); k++) {
-		for (size_t i = 0; i + 1 < n; i++) {
-			const struct registry *registry = out[i];
-			if (strcmp(registry->plural, last[k]) == 0) {
-				out[i] = out[i + 1];
-				out[i + 1] = registry;
-			}
-		}
-	}
-	return n;
+	return find(scenario_params, out, 0, max);
 }
 
 static bool is_among(const char *name, const struct table *const *tables, size_t n)
