@@ -153,8 +153,8 @@ static thing_set offers_in(const char *facts)
 	return part_offers(NULL, &(struct plugin_value){&plugin, NULL});
 }
 
-/* The needs that get a note instead (lint.c), because scenarios of earlier versions may leave them unmet: a leader for
- * faults and for attacks on scripts, and gradients for attacks on the commands of clients. */
+/* The needs that get a note instead (lint.c), because the run is still valid if they are unmet, and may be one point of a
+ * comparison: a leader for faults and for attacks on scripts, and gradients for attacks on the commands of clients. */
 static thing_set tolerated(const struct scenario *scenario, const struct scenario_part *part)
 {
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;

@@ -32,7 +32,7 @@ struct external_model *external_begin(const struct external_settings *settings, 
 
 /* As model_begin, model_loss and model_evaluate. After a failure of the program, the results are NaN and the run ends. */
 void external_weights(const struct external_model *model, double *weights);
-/* `alteration` may be NULL. The program must confirm one, since an older program would ignore it. */
+/* `alteration` may be NULL. The program must confirm one, since it could otherwise ignore it unnoticed. */
 void external_gradient(struct external_model *model, const double *weights, const struct samples *samples,
 	const struct alteration *alteration, double *gradient);
 /* Who trains. */
