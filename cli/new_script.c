@@ -85,6 +85,15 @@ static char *read_template(const char *kind, bool is_c)
 	return text;
 }
 
+/* `require` looks beside the script first, so a script with the name of its library would load itself. */
+static bool hides_its_library(const char *text, const char *path)
+{
+	const char *slash = strrchr(path, '/'), *file = slash == NULL ? path : slash + 1;
+	char call[100];
+	snprintf(call, sizeof(call), "require \"%.*s\"", (int)(strrchr(file, '.') - file), file);
+	return strstr(text, call) != NULL;
+}
+
 int new_script(const char *kind, const char *name, bool force)
 {
 	name = name == NULL ? "mine" : name;
@@ -97,6 +106,12 @@ int new_script(const char *kind, const char *name, bool force)
 	const size_t size = strlen(name) + strlen(ending) + 1;
 	char *path = memory_zeroed(size, 1);
 	snprintf(path, size, "%s%s", name, has_ending(name, ending) ? "" : ending);
+	if (hides_its_library(text, path)) {
+		complain("%s would hide the library with this name, which it needs: choose another name", path);
+		free(path);
+		free(text);
+		return EXIT_USAGE;
+	}
 	struct output_kind output_kind = {
 		.endings = ending + 1, .begins = is_c ? "//" : "--", .force = force, .always_new = true};
 	struct output output;
