@@ -1,5 +1,6 @@
 #include "calibration.h"
 
+#include "base/golden_section.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "results/output.h"
@@ -171,22 +172,16 @@ static bool is_costly(const struct calibration *it, uint32_t kind)
 static void refine_card(struct calibration *it, const struct transit *transits)
 {
 	enum { ROUNDS = 12 };
-	const double golden = (sqrt(5) - 1) / 2, beside = .05;
+	const double beside = .05;
 	enum law law = it->law;
-	double low = .75 * it->card.mean, high = 1.35 * it->card.mean, at[2], unlikely[2];
-	for (int i = 0; i < 2; i++) {
-		at[i] = i == 0 ? high - golden * (high - low) : low + golden * (high - low);
-		unlikely[i] = (fit_at(it, transits, at[i]), it->fits[law].aic);
-	}
+	struct golden_search search = golden_start(.75 * it->card.mean, 1.35 * it->card.mean);
+	fit_at(it, transits, search.best);
+	search.value = -it->fits[law].aic;
 	for (int round = 0; round < ROUNDS; round++) {
-		int out = unlikely[0] <= unlikely[1]; /* the end that is discarded */
-		*(out ? &high : &low) = at[out];
-		at[out] = at[!out];
-		unlikely[out] = unlikely[!out];
-		at[!out] = out ? high - golden * (high - low) : low + golden * (high - low);
-		unlikely[!out] = (fit_at(it, transits, at[!out]), it->fits[law].aic);
+		fit_at(it, transits, golden_next(&search));
+		golden_narrow(&search, -it->fits[law].aic);
 	}
-	double found = (low + high) / 2, least = (fit_at(it, transits, found), it->fits[law].aic), more = 0;
+	double found = (search.low + search.high) / 2, least = (fit_at(it, transits, found), it->fits[law].aic), more = 0;
 	for (int side = -1; side <= 1; side += 2) {
 		fit_at(it, transits, found * (1 + side * beside));
 		more += fmax(it->fits[law].aic - least, 0) / 2;

@@ -1,6 +1,7 @@
 /* The time of each message on the network, and the speed of network cards. */
 #include "calibration.h"
 
+#include "base/golden_section.h"
 #include "base/memory.h"
 
 #include <math.h>
@@ -210,25 +211,13 @@ static double likelihood_at(const struct likelihood *it, double ns_per_byte)
 /* The most likely value in [low, high], by golden sections. */
 static double most_likely(const struct likelihood *it, double low, double high)
 {
-	const double golden = (sqrt(5) - 1) / 2;
-	double a = high - golden * (high - low), b = low + golden * (high - low);
-	double at_a = likelihood_at(it, a), at_b = likelihood_at(it, b);
-	while (high - low > 1e-5 * high) {
-		if (at_a >= at_b) {
-			high = b;
-			b = a;
-			at_b = at_a;
-			a = high - golden * (high - low);
-			at_a = likelihood_at(it, a);
-		} else {
-			low = a;
-			a = b;
-			at_a = at_b;
-			b = low + golden * (high - low);
-			at_b = likelihood_at(it, b);
-		}
+	struct golden_search search = golden_start(low, high);
+	search.value = likelihood_at(it, search.best);
+	/* Towards 0, the relative width never gets small, and the search ends at the last representable step. */
+	while (search.high - search.low > 1e-5 * search.high && golden_next(&search) != search.best) {
+		golden_narrow(&search, likelihood_at(it, golden_next(&search)));
 	}
-	return (low + high) / 2;
+	return (search.low + search.high) / 2;
 }
 
 /* The limit between a value that is likely enough and one that is not. */
