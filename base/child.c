@@ -1,6 +1,7 @@
 #include "base/child.h"
 
 #include "base/cleanup.h"
+#include "base/clock.h"
 #include "base/system.h"
 
 #include <assert.h>
@@ -9,6 +10,8 @@
 #include <signal.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 pid_t child_fork(void)
@@ -46,4 +49,18 @@ pid_t child_start(const struct child_program *program)
 	}
 	cleanup_after_start(process);
 	return process;
+}
+
+bool child_ends_before(pid_t process, double deadline_s)
+{
+	for (long pause_ns = 100000;; pause_ns = pause_ns < 5000000 ? 2 * pause_ns : pause_ns) {
+		siginfo_t end = {0};
+		if (waitid(P_PID, (id_t)process, &end, WEXITED | WNOWAIT | WNOHANG) != 0 ? errno != EINTR : end.si_pid != 0) {
+			return true;
+		}
+		if (clock_s(CLOCK_MONOTONIC) >= deadline_s) {
+			return false;
+		}
+		nanosleep(&(struct timespec){0, pause_ns}, NULL);
+	}
 }

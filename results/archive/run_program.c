@@ -2,21 +2,17 @@
 
 #include "base/child.h"
 #include "base/cleanup.h"
-#include "base/clock.h"
 #include "base/memory.h"
 #include "base/text_split.h"
 
 #include <errno.h>
 #include <limits.h>
 #include <signal.h>
-#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
-
-#define POLL_MS 5
 
 /* Variables that say where programs find code. */
 static const struct search_path {
@@ -62,28 +58,13 @@ static bool set_environment(const void *temporary)
 	return setenv("TMPDIR", temporary, 1) == 0 && setenv("SYNOD_IN_ARCHIVE", "1", 1) == 0;
 }
 
-/* Waits without collecting the process's status. */
-static bool ends_before(pid_t process, double deadline_s)
-{
-	for (;;) {
-		siginfo_t end = {0};
-		if (waitid(P_PID, (id_t)process, &end, WEXITED | WNOWAIT | WNOHANG) != 0 ? errno != EINTR : end.si_pid != 0) {
-			return true;
-		}
-		if (clock_s(CLOCK_MONOTONIC) >= deadline_s) {
-			return false;
-		}
-		poll(NULL, 0, POLL_MS);
-	}
-}
-
 int run_program(const char *folder, const char *temporary, const char *const *arguments, bool quiet, double deadline_s)
 {
 	pid_t process = child_start(&(struct child_program){arguments, folder, quiet, set_environment, temporary});
 	if (process < 0) {
 		return -2;
 	}
-	bool has_ended = ends_before(process, deadline_s);
+	bool has_ended = child_ends_before(process, deadline_s);
 	int status = cleanup_end_group(process);
 	if (!has_ended) {
 		return PROGRAM_LATE;

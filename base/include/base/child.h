@@ -25,4 +25,8 @@ struct child_program {
  * the end, or -1 with errno. */
 pid_t child_start(const struct child_program *program);
 
+/* Waits until the child has ended, and leaves its status to be collected. False: CLOCK_MONOTONIC has reached the
+ * deadline first. */
+bool child_ends_before(pid_t process, double deadline_s);
+
 #endif
