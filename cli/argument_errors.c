@@ -1,6 +1,7 @@
 #include "argument_errors.h"
 
 #include "analysis/figures.h"
+#include "base/text_ends.h"
 #include "lab/kpi_list.h"
 #include "scenarios/scenario.h"
 
@@ -22,10 +23,10 @@ void explain_missing_kpi(const char *kpi, struct results_error *error)
 
 bool has_ending(const char *name, const char *endings)
 {
-	const char *slash = strrchr(name, '/'), *dot = strrchr(slash == NULL ? name : slash, '.');
-	size_t n = dot == NULL ? 0 : strlen(dot);
-	for (const char *at = endings; n > 1 && (at = strstr(at, dot)) != NULL; at += n) {
-		if (at[n] == ' ' || at[n] == '\0') {
+	const char *ending = path_ending(name);
+	for (const char *dot = strchr(endings, '.'); dot != NULL; dot = strchr(dot + 1, '.')) {
+		const char *rest = text_after(dot + 1, ending);
+		if (rest != NULL && (*rest == ' ' || *rest == '\0')) {
 			return true;
 		}
 	}

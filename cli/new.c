@@ -3,6 +3,7 @@
 #include "argument_errors.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/text_ends.h"
 #include "base/text_split.h"
 #include "command.h"
 #include "list_schema.h"
@@ -40,11 +41,6 @@ struct draft {
 	const char *like; /* the scenario to begin with; NULL: the template */
 	double seconds;   /* for one of its replications; 0: unknown */
 };
-
-static bool begins(const char *text, const char *with)
-{
-	return strncmp(text, with, strlen(with)) == 0;
-}
 
 /* Prints the new file's name with another extension, as a word for the shell. */
 static void print_name(const struct draft *draft, const char *ending)
@@ -84,7 +80,7 @@ static const char *comment_text(const char *line)
 /* Commands are indented, unlike sentences that begin with the program's name. */
 static bool is_command(const char *line)
 {
-	return begins(line, "#  ") && begins(comment_text(line), "synod ");
+	return text_begins(line, "#  ") && text_begins(comment_text(line), "synod ");
 }
 
 static const char *next_line(const char *line)
@@ -100,10 +96,10 @@ static void print_commands(const struct draft *draft, const char *text)
 	for (const char *line = text; line[0] == '#'; line = next_line(line)) {
 		const char *command = comment_text(line);
 		size_t n = strcspn(command, "\n");
-		if (continued || (is_command(line) && !begins(command, "synod run "))) {
+		if (continued || (is_command(line) && !text_begins(command, "synod run "))) {
 			print_command(draft, continued ? "    " : "", command, n);
 			continued = command[n - 1] == '\\';
-			drawn = drawn || begins(command, "synod plot ");
+			drawn = drawn || text_begins(command, "synod plot ");
 		}
 	}
 	if (!drawn) {
@@ -126,7 +122,7 @@ static void print_explanation(const struct draft *draft, const char *text, bool 
 			}
 			parted = begun = true;
 		} else if (begun) {
-			next = begins(next, "#\n") ? next_line(next) : next;
+			next = text_begins(next, "#\n") ? next_line(next) : next;
 			bool announces = line[n - 1] == ':' && is_command(next);
 			fprintf(draft->out, "%s%.*s%s\n", parted ? "#\n" : "", n - announces, line, announces ? "." : "");
 			parted = false;
@@ -139,7 +135,7 @@ static void print_setting(const struct draft *draft, const char *line, size_t n)
 {
 	const char *marked = memmem(line, n, SMALLER, strlen(SMALLER)), *colon = memmem(line, n, ": ", 2);
 	double fitting = fmax(1, floor(SECONDS_MAX / draft->seconds));
-	bool fewer = begins(line, "replications: ") && strtod(colon + 2, NULL) > fitting;
+	bool fewer = text_begins(line, "replications: ") && strtod(colon + 2, NULL) > fitting;
 	if (marked == NULL && !fewer) {
 		fprintf(draft->out, "%.*s\n", (int)n, line);
 		return;

@@ -3,6 +3,7 @@
 #include "atomic_file.h"
 #include "base/cleanup.h"
 #include "base/memory.h"
+#include "base/text_ends.h"
 #include "h5_errors.h"
 #include "seal.h"
 
@@ -37,21 +38,15 @@ static bool is_one_of(const char *word, const char *words)
 	return false;
 }
 
-static const char *ending_of(const char *path)
-{
-	const char *slash = strrchr(path, '/'), *dot = strrchr(slash == NULL ? path : slash, '.');
-	return dot == NULL ? "" : dot + 1;
-}
-
 bool output_names_format(const char *path)
 {
-	return is_one_of(ending_of(path), KNOWN_ENDINGS);
+	return is_one_of(path_ending(path), KNOWN_ENDINGS);
 }
 
 /* Does the extension promise another format? */
 static bool misleads(const char *path, const struct output_kind *kind)
 {
-	return kind->endings != NULL && output_names_format(path) && !is_one_of(ending_of(path), kind->endings);
+	return kind->endings != NULL && output_names_format(path) && !is_one_of(path_ending(path), kind->endings);
 }
 
 static bool check_name(const char *path, const struct output_kind *kind, struct results_error *error)
@@ -61,7 +56,7 @@ static bool check_name(const char *path, const struct output_kind *kind, struct 
 		snprintf(why, sizeof(why), "a name that begins with a dash looks like an option: write ./%.100s", path);
 		return refuse(error, path, why);
 	}
-	if (kind->endings != NULL && is_one_of("h5", kind->endings) && is_one_of(ending_of(path), "csv json")) {
+	if (kind->endings != NULL && is_one_of("h5", kind->endings) && is_one_of(path_ending(path), "csv json")) {
 		return refuse(error, path,
 			"the extension does not fit this output: use .h5 or .hdf5; `synod show FILE.h5 --csv` prints its tables");
 	}
@@ -108,7 +103,7 @@ static bool is_of_kind(const struct start *start, const char *begins)
 static bool is_precious(const char *path, const struct start *start)
 {
 	static const char *const begins[] = {SEAL_MAGIC, SEAL_HDF5, "PK\3\4", "protocol:"};
-	bool is = is_one_of(ending_of(path), "yaml yml") || strstr(start->bytes, "\nprotocol:") != NULL ||
+	bool is = is_one_of(path_ending(path), "yaml yml") || strstr(start->bytes, "\nprotocol:") != NULL ||
 		strstr(start->bytes, "\"protocol\":") != NULL;
 	for (size_t i = 0; i < sizeof(begins) / sizeof(*begins); i++) {
 		is = is || strncmp(start->bytes, begins[i], strlen(begins[i])) == 0;
@@ -125,7 +120,7 @@ static bool may_replace(const char *path, const struct output_kind *kind, bool *
 	if (!*foreign) {
 		return !misleads(path, kind) || !is_precious(path, &start); /* a scenario begins like a trace */
 	}
-	return is_one_of(ending_of(path), kind->endings) && !kind->beside && !is_precious(path, &start);
+	return is_one_of(path_ending(path), kind->endings) && !kind->beside && !is_precious(path, &start);
 }
 
 static bool may_write(const char *path, const struct output_kind *kind, bool *foreign, struct results_error *error)

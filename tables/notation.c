@@ -1,5 +1,6 @@
 #include "notation.h"
 
+#include "base/text_ends.h"
 #include "csv_number.h"
 
 #include <assert.h>
@@ -16,16 +17,17 @@ static bool is_digit(char c)
 	return c >= '0' && c <= '9';
 }
 
-static size_t begins_with(const char *text, const char *word)
+/* The bytes of the word if the text begins with it; otherwise 0. */
+static size_t bytes_of(const char *text, const char *word)
 {
-	return *text == *word && strncmp(text, word, strlen(word)) == 0 ? strlen(word) : 0;
+	return text_begins(text, word) ? strlen(word) : 0;
 }
 
 /* The bytes of a blank, a no-break space or a thin space at the beginning of the text. */
 static size_t blank_at(const char *text)
 {
-	return begins_with(text, " ") + begins_with(text, "\xc2\xa0") + begins_with(text, "\xe2\x80\xaf") +
-		begins_with(text, "\xe2\x80\x89");
+	return bytes_of(text, " ") + bytes_of(text, "\xc2\xa0") + bytes_of(text, "\xe2\x80\xaf") +
+		bytes_of(text, "\xe2\x80\x89");
 }
 
 static const char *skip_blanks(const char *text)
@@ -65,7 +67,7 @@ bool is_currency(const char *text)
 
 static const char *read_sign(const char *text, struct written_number *out)
 {
-	const size_t n_minus = csv_is_minus(text) ? strlen("\xe2\x88\x92") : begins_with(text, "-");
+	const size_t n_minus = csv_is_minus(text) ? strlen("\xe2\x88\x92") : bytes_of(text, "-");
 	out->negative |= n_minus > 0;
 	return text + n_minus + (*text == '+');
 }
@@ -75,7 +77,7 @@ static const char *read_numeral(const char *at, struct written_number *out)
 {
 	size_t n = 0;
 	while (n + 8 < sizeof(out->numeral)) {
-		const size_t n_blank = blank_at(at), n_apostrophe = begins_with(at, "'") + begins_with(at, "\xe2\x80\x99");
+		const size_t n_blank = blank_at(at), n_apostrophe = bytes_of(at, "'") + bytes_of(at, "\xe2\x80\x99");
 		if (is_digit(*at) || ((*at == '.' || *at == ',') && is_digit(at[1]))) {
 			out->numeral[n++] = *at++;
 		} else if (n > 0 && n_blank + n_apostrophe > 0 && is_digit(at[n_blank + n_apostrophe])) {
@@ -118,7 +120,7 @@ bool number_split(const char *text, const char *unit, struct written_number *out
 	const char *unit_at = read_sign(at + (*at == '('), out);
 	size_t n_unit = currency_at(unit_at);
 	if (n_unit == 0 && unit != NULL && *unit != '\0') {
-		n_unit = begins_with(unit_at, unit);
+		n_unit = bytes_of(unit_at, unit);
 	}
 	out->bracketed = *at == '(';
 	at = skip_blanks(unit_at + n_unit);
@@ -138,7 +140,7 @@ bool number_split(const char *text, const char *unit, struct written_number *out
 		unit_at = skip_blanks(rest);
 		n_unit = (size_t)(end - unit_at);
 		out->attached = isalpha((unsigned char)*rest);
-		const bool is_stated = unit != NULL && n_unit == strlen(unit) && begins_with(unit_at, unit) > 0;
+		const bool is_stated = unit != NULL && n_unit == strlen(unit) && bytes_of(unit_at, unit) > 0;
 		if (n_unit > 0 && !is_stated && !may_be_unit(unit_at, n_unit)) {
 			return false;
 		}
@@ -159,7 +161,7 @@ static char plain_mark(const char *thousands)
 	if (blank_at(thousands) > 0) {
 		return ' ';
 	}
-	return begins_with(thousands, "\xe2\x80\x99") > 0 ? '\'' : *thousands;
+	return bytes_of(thousands, "\xe2\x80\x99") > 0 ? '\'' : *thousands;
 }
 
 bool number_plain(const struct written_number *number, struct number_marks marks, char plain[NUMERAL_BYTES + 1])

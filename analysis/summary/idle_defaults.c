@@ -3,6 +3,7 @@
 #include "summary/summary_runs.h"
 
 #include "base/memory.h"
+#include "base/text_ends.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -55,20 +56,15 @@ static bool has_timeouts(const struct summary *summary)
 	return has;
 }
 
-static bool begins_with(const char *text, const char *start)
-{
-	return strncmp(text, start, strlen(start)) == 0;
-}
-
 static bool is_idle(const struct summary *summary, const struct summary_columns *columns, const char *entry)
 {
-	if (begins_with(entry, "`protocol.window`")) {
+	if (text_begins(entry, "`protocol.window`")) {
 		return !forms_batches(summary, "`protocol.window`");
 	}
-	if (begins_with(entry, "`protocol.batch_delay`")) {
+	if (text_begins(entry, "`protocol.batch_delay`")) {
 		return !shows_cost(summary, columns);
 	}
-	if (begins_with(entry, "`workload.client_timeout`") || begins_with(entry, "`protocol.timeout_growth`")) {
+	if (text_begins(entry, "`workload.client_timeout`") || text_begins(entry, "`protocol.timeout_growth`")) {
 		return !has_timeouts(summary);
 	}
 	return false;

@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "base/process.h"
 #include "base/text.h"
+#include "base/text_ends.h"
 #include "scenarios/scenario.h"
 
 #include <stdio.h>
@@ -98,11 +99,10 @@ static void add_from_path(struct inputs *inputs, const char *program)
 /* Does the program write this file, the word at `at` in the command? */
 static bool is_log(const char *command, const char *at, const char *word)
 {
-	size_t n = strlen(word);
 	while (at > command && at[-1] == ' ') {
 		at--;
 	}
-	return (at > command && at[-1] == '>') || (n > 4 && !strcmp(word + n - 4, ".log"));
+	return (at > command && at[-1] == '>') || text_ends(word, ".log");
 }
 
 static bool is_outside(const char *word)
