@@ -19,11 +19,10 @@ sweep:
   protocol: [none, raft, pbft]
   attacks.0.nodes: [[], [0], [0, 1], [0, 1, 2], [0, 1, 2, 3]]   # validator 0 is the first leader
 zip:
-  # The last two cases are shown as "equivocation" and "Byzantine leader", and `where` accepts both names.
-  case:            [mean, scored mean, median, scored median, auto quorum, adaptive, scored adaptive, two lies, lying leader]
-  aggregator:      [mean, mean,        median, median,        median,      median,   median,          median,   median]
-  scorer:          [none, classifier,  none,   classifier,    classifier,  none,     classifier,      none,     classifier]
-  workload.quorum: [n,    n,           n,      n,             auto,        n,        n,               n,        n]
+  case:            [mean, scored mean, median, scored median, auto quorum, adaptive, scored adaptive, equivocation, Byzantine leader]
+  aggregator:      [mean, mean,        median, median,        median,      median,   median,          median,       median]
+  scorer:          [none, classifier,  none,   classifier,    classifier,  none,     classifier,      none,         classifier]
+  workload.quorum: [n,    n,           n,      n,             auto,        n,        n,               n,            n]
   attacks:
     - [gradient]
     - [gradient]

@@ -25,8 +25,7 @@ sweep:
   attacks.0.kind: [random, targeted, gradient]
   attacks.0.nodes: [[], [0], [0, 1], [0, 1, 2], [0, 1, 2, 3], [0, 1, 2, 3, 4]]
 zip:
-  # These are shown as "no equivocation", "equivocation" and "Byzantine leader", and `where` accepts both names.
-  case: [one lie, two lies, lying leader]
+  case: [no equivocation, equivocation, Byzantine leader]
   attacks:
     - - {heard_by: all}
     - - {heard_by: half}
