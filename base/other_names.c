@@ -67,15 +67,3 @@ const char *name_meant(const char *text, const char *const *known, size_t n_know
 	}
 	return NULL;
 }
-
-const char *value_shown(const char *key, const char *value)
-{
-	static const char *const cases[][2] = {{"one lie", "no equivocation"}, {"two lies", "equivocation"},
-		{"split lie", "equivocation"}, {"lying leader", "Byzantine leader"}};
-	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]) && strcmp(key, "case") == 0; i++) {
-		if (strcmp(cases[i][0], value) == 0) {
-			return cases[i][1];
-		}
-	}
-	return value;
-}

@@ -31,7 +31,7 @@ static const struct option_spec options[] = {
 	{"--run", NULL, "R", "index of the run for --transaction and --history (default: 0)"},
 	{"--binary", NULL, NULL, "write a whole table in the binary form that the Python package reads"},
 	{"--summary", NULL, NULL,
-		"print the summary of `synod run` again; with --csv or --json, print one row for each point and KPI. A result from before version 0.6 also needs its scenario's input files"},
+		"print the summary of `synod run` again; with --csv or --json, print one row for each point and KPI. A file that stores no notes, such as an unfinished one, also needs its scenario's input files"},
 	{"--long", NULL, NULL, "with --summary: print the tables of `synod run --long`"},
 	{"--kpi", NULL, "KPI,...", "print the summary with only these KPIs"},
 	{"--across", NULL, "KEY", "give each value of this swept key its own column, for example --across attacks.0.kind"},
@@ -129,11 +129,12 @@ static int show(struct results_file *file, const struct option_values *where, st
 	return status;
 }
 
-static int show_older_summary(
+static int show_summary_from_scenario(
 	const char *path, struct results_file *results, struct summary_request *request, struct results_error *error)
 {
 	if (request->names != NULL) {
-		snprintf(error->text, sizeof(error->text), "--names needs a finished file of synod 0.6 or later");
+		snprintf(error->text, sizeof(error->text),
+			"--names needs a file that stores its summary, but this one is older or unfinished");
 		return 1;
 	}
 	const char *const no_sets[1] = {0};
@@ -172,7 +173,7 @@ static int show_summary(
 	}
 	const int status = summary_print_stored(results, &request, stdout)
 		? 0
-		: show_older_summary(path, results, &request, error);
+		: show_summary_from_scenario(path, results, &request, error);
 	if (request.error[0] == '\0') {
 		return status;
 	}
@@ -198,15 +199,20 @@ static int show_notes(const char *path, bool as_json, struct results_error *erro
 	return 0;
 }
 
-static int show_settings(const struct results_header *header, struct results_error *error)
+static void show_settings(struct results_file *file, const char *path)
 {
-	if (header->settings == NULL) {
-		snprintf(
-			error->text, sizeof(error->text), "a file from before 0.6 stores no settings: use `synod check` on it");
-		return 1;
+	if (results_header(file)->settings != NULL) {
+		fputs(results_header(file)->settings, stdout);
+		return;
 	}
-	fputs(header->settings, stdout);
-	return 0;
+	struct point_settings *stated = settings_stated_in(file);
+	char *text = settings_write(stated);
+	fputs(text, stdout);
+	free(text);
+	settings_destroy(stated);
+	fprintf(stderr,
+		"synod: note: these are only the keys that the scenario of %s sets; `synod check` on the file adds the defaults\n",
+		path);
 }
 
 /* A carriage return ends a line in YAML, but would be escaped like every control character. */
@@ -369,7 +375,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 		} else if (values[OPTION_NOTES].n > 0) {
 			status = show_notes(arguments[0], values[OPTION_JSON].n > 0, &error);
 		} else if (values[OPTION_SETTINGS].n > 0) {
-			status = show_settings(results_header(file), &error);
+			show_settings(file, arguments[0]);
+			status = 0;
 		} else if (values[OPTION_TRANSACTION].n > 0) {
 			status = results_show_transaction(file, run_number, transaction, &show_words, stdout, &error);
 		} else if (values[OPTION_HISTORY].n > 0) {

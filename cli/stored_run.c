@@ -3,7 +3,7 @@
 #include "command.h"
 
 #include "base/file_digest.h"
-#include "results/results.h"
+#include "results/repairs.h"
 
 #include <math.h>
 #include <string.h>
@@ -31,7 +31,7 @@ static bool differs(const char *path, struct results_file *results, const struct
 {
 	struct results_error error = {0};
 	const struct table_schema *schema;
-	const struct block *runs = results_table(results, TABLE_RUNS, &schema, &error);
+	const struct block *runs = results_stored_runs(results, &schema, &error);
 	if (runs == NULL) {
 		return false;
 	}

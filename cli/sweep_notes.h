@@ -20,6 +20,9 @@ void print_unmet_note(const struct sweep_runs *runs, FILE *out);
 /* Prints the notes for a terminal, and empties the list. */
 void print_wrapped_notes(struct note_list *notes, FILE *out);
 
+/* Returns true if each row is a run of the scenario. A table of points may have changed since the file was written. */
+bool are_runs_of(const struct scenario_file *file, const struct table_schema *schema, const struct block *runs);
+
 /* Prints the summary of `run` with all its notes, or sets the request's error. False: the runs do not fit the scenario,
  * or cannot be read. */
 bool print_summary_of_result(

@@ -17,6 +17,7 @@
 #include "journal_description.h"
 #include "journal_origin.h"
 #include "journal_record.h"
+#include "older_files.h"
 #include "writer.h"
 
 #include <assert.h>
@@ -76,32 +77,18 @@ static void hash_integer(XXH3_state_t *state, uint64_t value)
 	XXH3_64bits_update(state, &value, sizeof(value));
 }
 
-static uint64_t hash_build(XXH3_state_t *state, const char *version, const char *source, const char *modules)
+uint64_t journal_hash_build(const char *version, const char *source, const char *modules)
 {
+	XXH3_state_t *state = must(XXH3_createState());
 	XXH3_64bits_reset(state);
 	hash_text(state, version);
 	hash_text(state, source);
 	if (modules) {
 		hash_text(state, modules);
 	}
-	return XXH3_64bits_digest(state);
-}
-
-/* A journal has only a hash of its version, so only releases without modules can be recognised. NULL: it is none. */
-static const char *release_of(const struct journal_head *head)
-{
-	static const char *const releases[][3] = {
-		{"0.1.0", "52568a73a984", "synod 0.1.0"}, {"0.2.0", "882e7ab30b96", "synod 0.2.0"}};
-	const char *name = NULL;
-	XXH3_state_t *state = must(XXH3_createState());
-	for (size_t i = 0; i < sizeof(releases) / sizeof(*releases); i++) {
-		if (head->hash_build == hash_build(state, releases[i][0], releases[i][1], NULL) ||
-			head->hash_build == hash_build(state, releases[i][0], "unknown", NULL)) { /* built without git */
-			name = releases[i][2];
-		}
-	}
+	const uint64_t hash = XXH3_64bits_digest(state);
 	XXH3_freeState(state);
-	return name;
+	return hash;
 }
 
 const char *journal_origin(const char *path)
@@ -117,7 +104,7 @@ const char *journal_origin(const char *path)
 	if (!is_journal) {
 		return NULL;
 	}
-	const char *release = release_of(&head);
+	const char *release = older_journal_release(head.hash_build);
 	if (release == NULL && head.version >= JOURNAL_VERSION) {
 		return "the version of synod that began it; `synod merge --partial` saves the runs of its journal";
 	}
@@ -137,7 +124,8 @@ static struct journal_head head_make(const struct journal *journal, XXH3_state_t
 	}
 	head.hash_scenario = XXH3_64bits_digest(state);
 
-	head.hash_build = hash_build(state, journal->header.synod_version, journal->header.source, journal->header.modules);
+	head.hash_build = journal_hash_build(
+		journal->header.synod_version, journal->header.source, journal->header.modules);
 	if (journal->header.xgboost) {
 		head.hash_build ^= XXH3_64bits(journal->header.xgboost, strlen(journal->header.xgboost));
 	}
@@ -313,7 +301,7 @@ static bool head_matches(const struct journal *journal, const struct journal_hea
 	} else if (found->check != XXH3_64bits(found, offsetof(struct journal_head, check))) {
 		return damaged(journal, error);
 	} else if (found->hash_build != wanted->hash_build) {
-		const char *release = release_of(found);
+		const char *release = older_journal_release(found->hash_build);
 		if (release) {
 			error->other = true;
 			return results_fail(error,

@@ -1,8 +1,11 @@
 #include "older_outcomes.h"
 
+#include "base/memory.h"
 #include "base/note_list.h"
+#include "schema_copy.h"
 
 #include <math.h>
+#include <stdlib.h>
 
 /* These lists describe the releases up to 0.6, and never grow. */
 static const char covers_all[] =
@@ -75,35 +78,100 @@ static const struct {
 	{"first_violation_s", {NULL, KPI_FROM_START, "a violation", "a beginning"}},
 };
 
-struct kpi_meaning older_kpi_meaning(const char *kpi)
+static struct kpi kpi_named(const char *name)
 {
-	struct kpi_meaning meaning = {
-		.neither_is_better = words_have("bias overcharged batch_requests_mean published trust_entropy at_reach", kpi)};
-	if (words_have(covers_all, kpi)) {
-		meaning.covers = COVERS_ALL;
-	} else if (words_have(covers_events, kpi)) {
-		meaning.covers = COVERS_EVENTS;
+	struct kpi kpi = {.name = name,
+		.neither_is_better = words_have("bias overcharged batch_requests_mean published trust_entropy at_reach", name)};
+	if (words_have(covers_all, name)) {
+		kpi.covers = COVERS_ALL;
+	} else if (words_have(covers_events, name)) {
+		kpi.covers = COVERS_EVENTS;
 	}
-	if (strlen(kpi) > 2 && strcmp(kpi + strlen(kpi) - 2, "_s") == 0) {
-		meaning.traits = KPI_OF_SYSTEM;
+	if (strlen(name) > 2 && strcmp(name + strlen(name) - 2, "_s") == 0) {
+		kpi.traits = KPI_OF_SYSTEM;
 	}
 	for (size_t i = 0; i < sizeof(traits) / sizeof(traits[0]); i++) {
-		meaning.traits |= words_have(traits[i].kpis, kpi) ? traits[i].trait : 0;
+		kpi.traits |= words_have(traits[i].kpis, name) ? traits[i].trait : 0;
 	}
 	for (size_t i = 0; i < sizeof(events) / sizeof(events[0]); i++) {
-		meaning.event = words_have(events[i].kpis, kpi) ? events[i].event : meaning.event;
+		kpi.event = words_have(events[i].kpis, name) ? &events[i].event : kpi.event;
 	}
-	return meaning;
+	return kpi;
 }
 
-void older_outcome(struct run_outcome *run, const double numbers[OUTCOME_NUMBERS])
+void older_meanings_store(struct point_settings *settings, const struct table_schema *runs)
+{
+	static const char *const derived[] = {"completed", "stalled", "unsafe", "limit", "overloaded", "bytes_per_item"};
+	const size_t n = runs->n_columns + sizeof(derived) / sizeof(*derived);
+	struct kpi *kpis = memory_zeroed(n, sizeof(*kpis));
+	const struct kpi **list = memory_zeroed(n, sizeof(const struct kpi *));
+	for (size_t i = 0; i < n; i++) {
+		kpis[i] = kpi_named(i < runs->n_columns ? runs->columns[i].name : derived[i - runs->n_columns]);
+		list[i] = &kpis[i];
+	}
+	kpi_meanings_store(settings, list, n);
+	free(list);
+	free(kpis);
+}
+
+/* --- Outcomes --- */
+
+#define ESTIMATED "estimated from other columns, because the file does not store it"
+
+/* The columns that outcome_of_row reads, and `overloaded`. Their types are those of today's files. */
+enum { WARMUP, OVERLOADED, EVIDENCE, CAUSE, MISSING, SURE, DIVERGED, EMPTY, NEVER_ESTIMATED };
+static const struct column outcome_columns[] = {
+	[WARMUP] = {"warmup_s", COLUMN_REAL, "s", "0, because the file's program had no warm-up", "warm-up", SORT_TIME},
+	[OVERLOADED] = {"overloaded", COLUMN_INT, "", ESTIMATED, "overloaded runs", SORT_COUNT},
+	[EVIDENCE] = {"unfinished_evidence", COLUMN_STRING, "", ESTIMATED},
+	[CAUSE] = {"unfinished_cause", COLUMN_STRING, "", ESTIMATED},
+	[MISSING] = {"missing_events", COLUMN_STRING, "", ESTIMATED},
+	[SURE] = {"surely_unfinished", COLUMN_REAL, "share", ESTIMATED, NULL, SORT_SHARE, SHARE_OF_RUNS},
+	[DIVERGED] = {"training_diverged", COLUMN_REAL, "share", ESTIMATED, NULL, SORT_SHARE, SHARE_OF_RUNS},
+	[EMPTY] = {"closed_empty", COLUMN_INT, "", ESTIMATED, NULL, SORT_COUNT},
+	{"unfinished_from_s"},
+	{"unserved_rate"},
+	{"drawn_attacker_led"},
+	{"worst_exact"},
+	{"worst_partial"},
+	{"worst_history"},
+};
+#define OUTCOME_COLUMNS (sizeof(outcome_columns) / sizeof(*outcome_columns))
+
+/* A user's KPI could have one of these names before synod took it. Its column then precedes the column `notes`. */
+static bool is_users_kpi(const struct outcome_columns *stored, size_t column)
+{
+	const int at = schema_find(stored->schema, outcome_columns[column].name);
+	if (at < 0 || stored->schema->columns[at].type == COLUMN_STRING) {
+		return false;
+	}
+	return stored->cause < 0 || at < stored->notes;
+}
+
+static bool is_needed(const struct outcome_columns *stored, size_t column)
+{
+	if (column == WARMUP) { /* the first format has none */
+		return stored->numbers[OUTCOME_WARMUP] < 0 && schema_find(stored->schema, "simulated_s") >= 0;
+	}
+	if (column == OVERLOADED) { /* since 0.6 */
+		return schema_find(stored->schema, "overloaded") < 0 && stored->numbers[OUTCOME_UNANSWERED] >= 0;
+	}
+	if (column == EVIDENCE) { /* since 0.8 */
+		return stored->evidence < 0;
+	}
+	if (column == CAUSE || column == MISSING) { /* since 0.7, like the remaining ones */
+		return stored->cause < 0;
+	}
+	return is_users_kpi(stored, column) || (stored->cause < 0 && column < NEVER_ESTIMATED);
+}
+
+static void estimate_cause(struct run_outcome *run, const double numbers[OUTCOME_NUMBERS])
 {
 	/* An outage that has ended is no longer than the latency of the item that waited for it. */
 	const bool ends_in_outage = numbers[OUTCOME_OUTAGE_MAX] > 2 * numbers[OUTCOME_LATENCY_MAX];
 	const bool is_unrecovered = !isnan(numbers[OUTCOME_OUTAGE_FROM]) && isnan(numbers[OUTCOME_RECOVERED]);
 	struct unfinished *left = &run->left;
-	*left = (struct unfinished){
-		.from_s = NAN, .unserved = NAN, .has_diverged = strstr(run->notes, "training diverged") != NULL};
+	*left = (struct unfinished){.has_diverged = strstr(run->notes, "training diverged") != NULL};
 	if (run->verdict == VERDICT_STALLED || (ends_in_outage && run->unanswered > 0)) {
 		left->cause = CAUSE_HALTED;
 	} else if (run->overloaded) {
@@ -119,14 +187,79 @@ void older_outcome(struct run_outcome *run, const double numbers[OUTCOME_NUMBERS
 		left->n_empty = fmax(run->undecided - fmax(numbers[OUTCOME_TIES], 0), 0);
 	}
 	run->missing = is_unrecovered ? "outage_max_s=1" : "";
-	left->evidence = older_evidence(run, numbers);
 }
 
-enum evidence older_evidence(const struct run_outcome *run, const double numbers[OUTCOME_NUMBERS])
+/* A run has no evidence if an outage that it has overcome explains its last wait. */
+static enum evidence estimated_evidence(const struct run_outcome *run, const double numbers[OUTCOME_NUMBERS])
 {
 	const double outage_s = numbers[OUTCOME_OUTAGE_MAX], latency_s = numbers[OUTCOME_LATENCY_MAX];
 	const bool is_explained = run->left.cause == CAUSE_HALTED
 		? !run->left.is_sure && outage_s <= 2 * latency_s
 		: run->left.cause == CAUSE_OVERLOAD && latency_s <= 2 * outage_s;
 	return is_explained ? EVIDENCE_NONE : EVIDENCE_UNSTATED;
+}
+
+/* As in today's files, a failed run has -1 in columns of integers, and NaN in those of real numbers. */
+static void estimate(
+	const struct outcome_columns *stored, const struct block *runs, size_t row, union cell cells[OUTCOME_COLUMNS])
+{
+	struct run_outcome run = outcome_of_row(stored, runs, row);
+	double numbers[OUTCOME_NUMBERS];
+	outcome_read_numbers(stored, runs, row, numbers);
+	if (stored->cause < 0) {
+		estimate_cause(&run, numbers);
+	}
+	const bool has_failed = run.verdict == VERDICT_FAILED;
+	cells[WARMUP].real = has_failed ? (double)NAN : 0;
+	cells[OVERLOADED].integer = has_failed ? -1 : run.overloaded;
+	cells[EVIDENCE].string = evidence_name(estimated_evidence(&run, numbers));
+	cells[CAUSE].string = cause_name(run.left.cause);
+	cells[MISSING].string = run.missing;
+	cells[SURE].real = has_failed ? (double)NAN : run.left.is_sure;
+	cells[DIVERGED].real = has_failed ? (double)NAN : run.left.has_diverged;
+	cells[EMPTY].integer = has_failed ? -1 : (int64_t)run.left.n_empty;
+	for (size_t i = NEVER_ESTIMATED; i < OUTCOME_COLUMNS; i++) {
+		cells[i].real = NAN;
+	}
+}
+
+bool older_outcomes_add(const struct table_schema *schema, const struct block *runs, struct table_schema *new_schema,
+	struct block *new_runs)
+{
+	struct outcome_columns stored = outcome_columns_of(schema);
+	const size_t n_stored = schema->n_columns;
+	struct column *columns = memory_zeroed(n_stored + OUTCOME_COLUMNS, sizeof(*columns));
+	memcpy(columns, schema->columns, n_stored * sizeof(*columns));
+	char names[OUTCOME_COLUMNS][32];
+	size_t added[OUTCOME_COLUMNS], n_added = 0;
+	for (size_t i = 0; i < OUTCOME_COLUMNS; i++) {
+		if (is_needed(&stored, i)) {
+			const char *name = outcome_columns[i].name;
+			snprintf(names[i], sizeof(names[i]), "%s%s", schema_find(schema, name) >= 0 ? YIELDED_PREFIX : "", name);
+			columns[n_stored + n_added] = outcome_columns[i];
+			columns[n_stored + n_added].name = names[i];
+			added[n_added++] = i;
+		}
+	}
+	if (n_added > 0) {
+		*new_schema = schema_copy(&(struct table_schema){.n_columns = n_stored + n_added, .columns = columns});
+	}
+	free(columns);
+	if (n_added == 0) {
+		return false;
+	}
+	/* The estimates must not read a user's KPI either. */
+	for (size_t i = OUTCOME_SURE; i < OUTCOME_NUMBERS; i++) {
+		stored.numbers[i] = stored.cause < 0 || stored.numbers[i] < stored.notes ? -1 : stored.numbers[i];
+	}
+	union cell *cells = memory_zeroed(new_schema->n_columns, sizeof(*cells)), estimates[OUTCOME_COLUMNS];
+	for (size_t row = 0; row < runs->n_rows; row++) {
+		estimate(&stored, runs, row, estimates);
+		for (size_t i = 0; i < new_schema->n_columns; i++) {
+			cells[i] = i < n_stored ? block_get(runs, schema, row, i) : estimates[added[i - n_stored]];
+		}
+		block_append(new_runs, new_schema, cells);
+	}
+	free(cells);
+	return true;
 }

@@ -73,7 +73,7 @@ static void put_scalar(const struct reading *reading, const char *path, const ch
 	if (reading->is_in_entry) {
 		settings_put(reading->entries, ALL_POINTS, path, value);
 	}
-	if (key_is_in_any(path, unstated) && !key_names_rules(path)) {
+	if (key_is_in_any(path, unstated)) {
 		return;
 	}
 	char kind[SETTING_KEY_BYTES + 16];

@@ -4,7 +4,7 @@
 #include "format_1.h"
 #include "h5_errors.h"
 #include "journal_origin.h"
-#include "results/settings.h"
+#include "older_files.h"
 #include "schema_copy.h"
 #include "seal.h"
 
@@ -52,6 +52,10 @@ struct results_file {
 	struct results_header header;
 	struct point_settings *settings; /* after their first use */
 	struct table_reader tables[TABLES_MAX];
+	struct file_repairs repairs;
+	/* The table of runs with the columns that its release did not store. It has no columns if the stored table has them all. */
+	struct table_schema repaired_schema;
+	struct block repaired_runs;
 };
 
 /* --- Texts and numbers --- */
@@ -465,15 +469,16 @@ struct results_file *reader_open(const char *path, const char *name, int version
 struct results_file *results_open(const char *path, struct results_error *error)
 {
 	error->text[0] = '\0';
-	switch (check_file(path, error)) {
-	case SEAL_BAD:
+	const enum seal_found seal = check_file(path, error);
+	if (seal == SEAL_BAD) {
 		return NULL;
-	case SEAL_ABSENT:
-		return format_1_open(path, error);
-	case SEAL_GOOD:
-		break;
 	}
-	return reader_open(path, path, RESULTS_FORMAT_VERSION, error);
+	struct results_file *file = seal == SEAL_ABSENT ? format_1_open(path, error)
+													: reader_open(path, path, RESULTS_FORMAT_VERSION, error);
+	if (file != NULL) { /* the rows and the settings are repaired when they are first read */
+		file->repairs = older_header_repair(file, &file->header);
+	}
+	return file;
 }
 
 void results_close(struct results_file *file)
@@ -496,6 +501,9 @@ void results_close(struct results_file *file)
 	if (file->file >= 0) {
 		H5Fclose(file->file);
 	}
+	block_finish(&file->repaired_runs);
+	schema_finish(&file->repaired_schema);
+	free((void *)(uintptr_t)file->repairs.stored_scenario);
 	settings_destroy(file->settings);
 	header_finish(&file->header);
 	free(file->path);
@@ -510,9 +518,14 @@ const struct results_header *results_header(const struct results_file *file)
 const struct point_settings *results_settings(struct results_file *file)
 {
 	if (file->settings == NULL) {
-		file->settings = file->header.settings ? settings_read(file->header.settings) : settings_of_older_file(file);
+		file->settings = older_settings_repair(file);
 	}
 	return file->settings;
+}
+
+const struct file_repairs *results_repairs(const struct results_file *file)
+{
+	return &file->repairs;
 }
 
 void reader_set_version(struct results_file *file, int version)
@@ -641,10 +654,13 @@ bool results_read(struct results_file *file, enum table_id table, uint64_t first
 		n_rows -= n;
 	}
 	free(rows);
+	if (table == TABLE_RUNS) {
+		older_rows_repair(&file->repairs, &it->schema, block);
+	}
 	return read;
 }
 
-const struct block *results_table(
+static const struct block *stored_table(
 	struct results_file *file, enum table_id table, const struct table_schema **schema, struct results_error *error)
 {
 	struct table_reader *it = &file->tables[table];
@@ -659,4 +675,29 @@ const struct block *results_table(
 		it->loaded = results_read(file, table, 0, it->n_rows, &it->block, error);
 	}
 	return it->loaded ? &it->block : NULL;
+}
+
+const struct block *results_stored_runs(
+	struct results_file *file, const struct table_schema **schema, struct results_error *error)
+{
+	return stored_table(file, TABLE_RUNS, schema, error);
+}
+
+const struct block *results_table(
+	struct results_file *file, enum table_id table, const struct table_schema **schema, struct results_error *error)
+{
+	const struct block *stored = stored_table(file, table, schema, error);
+	if (stored == NULL || table != TABLE_RUNS) {
+		return stored;
+	}
+	const bool is_repaired = file->repaired_schema.n_columns > 0 ||
+		older_runs_repair(
+			&file->header, results_schema(file, table), stored, &file->repaired_schema, &file->repaired_runs);
+	if (!is_repaired) {
+		return stored;
+	}
+	if (schema) {
+		*schema = &file->repaired_schema;
+	}
+	return &file->repaired_runs;
 }

@@ -226,11 +226,6 @@ bool key_is_in_any(const char *key, const char *const *groups)
 	return *groups != NULL;
 }
 
-bool key_names_rules(const char *key)
-{
-	return strncmp(key, "defaults.rules of ", strlen("defaults.rules of ")) == 0;
-}
-
 /* --- The text in a file --- */
 
 static const char escaped[] = "\\\t\n", escape_letters[] = "\\tn";

@@ -1,6 +1,5 @@
 #include "results/show.h"
 
-#include "base/other_names.h"
 #include "base/json.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
@@ -125,9 +124,6 @@ static void print_cell(const struct runs *runs, size_t row, size_t column, FILE 
 	if (is_swept(runs, (int)column) && it->type != COLUMN_STRING && value_written(written, number, it->unit)) {
 		fputs(written, out);
 	} else {
-		if (it->type == COLUMN_STRING && cell.string != NULL) {
-			cell.string = value_shown(it->name, cell.string);
-		}
 		cell_print(out, it, cell, 6);
 	}
 }
@@ -411,7 +407,7 @@ static void print_csv_row(const struct table_schema *schema, const struct block 
 
 static void print_json_row(const struct table_schema *schema, const struct block *block, size_t row, struct json *json)
 {
-	/* JavaScript rounds numbers of 19 digits. The text follows the last column that version 0.2 has. */
+	/* JavaScript rounds numbers of 19 digits. The text follows the column `digest`. */
 	int seed = schema_find(schema, "seed"), digest = schema_find(schema, "digest");
 	int before_text = digest > seed ? digest : seed;
 	json_begin(json, NULL, '{');

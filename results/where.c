@@ -1,9 +1,7 @@
 #include "results/where.h"
 
 #include "base/memory.h"
-#include "base/other_names.h"
 #include "base/spelling.h"
-#include "results/outcome.h"
 #include "results/verdict.h"
 
 #include <ctype.h>
@@ -176,8 +174,7 @@ static bool are_spelled_alike(const char *text, const char *value)
 bool text_reads(const char *text, const char *value)
 {
 	const bool has_spellings = isdigit((unsigned char)text[0]) || strchr(text, '{') != NULL;
-	return equal_without_blanks(text, value) || equal_without_blanks(text, value_shown("case", value)) ||
-		(has_spellings && are_spelled_alike(text, value));
+	return equal_without_blanks(text, value) || (has_spellings && are_spelled_alike(text, value));
 }
 
 bool value_written(char out[VALUE_MAX], double number, const char *unit)
@@ -502,38 +499,8 @@ int64_t results_where(
 	return runs == NULL ? -1 : runs_where(runs, schema, where, n_where, rows, error);
 }
 
-/* Files from before 0.6 lack the column `overloaded`, so a condition on it selects from a copy that has it. */
 int64_t runs_where(const struct block *runs, const struct table_schema *schema, const char *const *where,
 	size_t n_where, size_t **rows, struct results_error *error)
 {
-	bool is_asked = false;
-	for (size_t k = 0; k < n_where; k++) {
-		is_asked |= names_key(where[k], (size_t)selector_of(where[k]).n_key, "overloaded");
-	}
-	const int verdict = schema_find(schema, "verdict");
-	if (!is_asked || schema_find(schema, "overloaded") >= 0 || schema_find(schema, "unanswered") < 0 || verdict < 0 ||
-		schema->columns[verdict].type != COLUMN_STRING) {
-		return select_rows(runs, schema, where, n_where, true, rows, error);
-	}
-	const size_t last = schema->n_columns;
-	struct column *columns = memory_zeroed(last + 1, sizeof(*columns));
-	union cell *cells = memory_zeroed(last + 1, sizeof(*cells));
-	memcpy(columns, schema->columns, last * sizeof(*columns));
-	columns[last] = (struct column){.name = "overloaded", .type = COLUMN_INT};
-	const struct table_schema wider = {.n_columns = last + 1, .columns = columns};
-	const struct outcome_columns places = outcome_columns_of(schema);
-	struct block copy = {0};
-	for (size_t row = 0; row < runs->n_rows; row++) {
-		for (size_t i = 0; i < last; i++) {
-			cells[i] = block_get(runs, schema, row, i);
-		}
-		const struct run_outcome run = outcome_of_row(&places, runs, row);
-		cells[last].integer = run.verdict == VERDICT_FAILED ? -1 : run.overloaded;
-		block_append(&copy, &wider, cells);
-	}
-	const int64_t n = select_rows(&copy, &wider, where, n_where, true, rows, error);
-	block_finish(&copy);
-	free(cells);
-	free(columns);
-	return n;
+	return select_rows(runs, schema, where, n_where, true, rows, error);
 }

@@ -45,6 +45,10 @@ char *pack_readme(const struct packed *packed)
 	if (has_code) {
 		fputs("The archive contains code that this command runs. Read the code first.\n\n", out);
 	}
+	fputs(
+		"A later version of synod may correct errors, and then shows which numbers change. To get exactly the stored\n"
+		"numbers, build the version and commit that the second line of this file names.\n\n",
+		out);
 	fputs("To check the result file of the unpacked archive instead, run this in the folder of this README:\n\n", out);
 	snprintf(file, sizeof(file), "%s.h5", packed->name);
 	print_commands(out, packed, file);

@@ -94,7 +94,7 @@ static void compare_setting(struct diff *diff, const struct group *group, struct
 	if (!is_shown) {
 		return;
 	}
-	setting->is_stated |= is_written && !key_names_rules(key);
+	setting->is_stated |= is_written;
 	for (size_t s = 0; s < 2; s++) {
 		for (size_t i = 0; i < group->n[s]; i++) {
 			const char *value = diff_setting(&diff->sides[s], group->points[s][i].number, key);

@@ -11,8 +11,8 @@ static bool is_description(const char *key)
 {
 	static const char *const groups[] = {"facts", "traits", "kpis", "label", "summary", "is_sampled", "is_zipped",
 		"changes", "comment", "scenario_notes", "skipped_points", "claims", "panels", "title", "protocol.caveat",
-		"plain_numbers", NULL};
-	return key_is_in_any(key, groups) || (key_is_in(key, "defaults") && !key_names_rules(key));
+		"plain_numbers", "defaults", NULL};
+	return key_is_in_any(key, groups);
 }
 
 /* The stored settings lack these keys. */
@@ -23,7 +23,7 @@ static bool is_only_in_scenario(const char *key)
 			return true;
 		}
 	}
-	return strcmp(key, "case") == 0 || key_names_rules(key);
+	return strcmp(key, "case") == 0;
 }
 
 const char *diff_setting(const struct diff_side *side, size_t point, const char *key)

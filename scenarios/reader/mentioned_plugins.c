@@ -70,7 +70,7 @@ bool scenario_uses(const struct scenario_uses *uses, const char *what)
 		return false;
 	}
 	if (!colon) {
-		/* The defaults are those of all plugins that are used. Results of version 0.1 have none. */
+		/* The defaults are those of all plugins that are used. Without them, only the scenario's own keys count. */
 		return uses->defaults && uses->defaults->kind == TREE_MAP
 			? tree_get(uses->defaults, what) != NULL
 			: has(uses->own, what, (size_t)(space - what), space + 1, false);

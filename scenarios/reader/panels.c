@@ -3,7 +3,6 @@
 
 #include "base/condition.h"
 #include "base/memory.h"
-#include "base/other_names.h"
 #include "base/sort_order.h"
 #include "base/spelling.h"
 
@@ -116,8 +115,7 @@ static bool is_unswept_name(const struct sweep_key *key, const char *value)
 		const struct swept_cell *cell = &key->cells[i];
 		const bool is_scalar = cell->tree->kind == TREE_SCALAR;
 		const char *written = is_scalar ? cell->tree->text : cell->tree->n == 0 ? "none" : cell->text;
-		is = !same_word(value, strlen(value), written, strlen(written)) && strcmp(value, cell->text) != 0 &&
-			strcmp(value, value_shown(key->path, cell->text)) != 0;
+		is = !same_word(value, strlen(value), written, strlen(written)) && strcmp(value, cell->text) != 0;
 	}
 	return is;
 }

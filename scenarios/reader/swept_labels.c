@@ -1,7 +1,6 @@
 /* The names of swept values for people, which omit the defaults that a map writes out. Trees are in the scenario's arena. */
 #include "scenario_file.h"
 
-#include "base/other_names.h"
 #include "scenarios/as_data.h"
 #include "scenarios/study.h"
 
@@ -55,8 +54,7 @@ void swept_cell_omit(struct arena *arena, struct swept_cell *cell, const struct 
 
 char *swept_cell_label(const struct swept_cell *cell)
 {
-	return cell->plain != NULL ? tree_spelled(cell->plain)
-							   : value_spelled(cell->key, value_shown(cell->key, cell->text));
+	return cell->plain != NULL ? tree_spelled(cell->plain) : value_spelled(cell->key, cell->text);
 }
 
 void scenario_visit_labels(const struct scenario_file *file, size_t point, const struct setting_visitor *visitor)

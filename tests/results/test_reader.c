@@ -1,5 +1,7 @@
 #include "fixture.h"
 
+#include "results/repairs.h"
+
 #include <hdf5.h>
 #include <math.h>
 #include <stdlib.h>
@@ -28,6 +30,13 @@ static struct results_file *must_read(const char *path)
 	return file;
 }
 
+/* The fixture's runs have no outcomes, which results_table would therefore estimate. */
+static const struct block *stored_table(
+	struct results_file *file, enum table_id table, const struct table_schema **schema, struct results_error *error)
+{
+	return table == TABLE_RUNS ? results_stored_runs(file, schema, error) : results_table(file, table, schema, error);
+}
+
 TEST_WITH(what_was_written_comes_back, folder_setup, folder_teardown)
 {
 	const char *path = in_folder(state, "x.h5");
@@ -41,7 +50,7 @@ TEST_WITH(what_was_written_comes_back, folder_setup, folder_teardown)
 	for (int table = 0; table < TABLES_MAX; table++) {
 		struct results_error error;
 		const struct table_schema *schema, *expected = &fixture_schemas[table];
-		const struct block *block = results_table(file, table, &schema, &error);
+		const struct block *block = stored_table(file, table, &schema, &error);
 		if (expected->n_columns == 0) {
 			assert_null(block);
 			assert_string_equal(error.text, "");
@@ -78,7 +87,7 @@ TEST_WITH(what_was_written_comes_back, folder_setup, folder_teardown)
 			run_blocks_finish(&blocks);
 		}
 		assert_int_equal(block->n_rows, row);
-		assert_ptr_equal(results_table(file, table, NULL, &error), block);
+		assert_ptr_equal(stored_table(file, table, NULL, &error), block);
 	}
 	results_close(file);
 }

@@ -10,8 +10,5 @@
 bool is_term(const char *text, const char *terms);
 /* The entry of `known` that means the same as `text`, after skipping so many others that do. NULL: there is none. */
 const char *name_meant(const char *text, const char *const *known, size_t n_known, size_t n_skipped);
-/* The field's term for a case of the shipped and generated studies, whose stored name must stay for users' programs. Any
- * other value is returned as it is. */
-const char *value_shown(const char *key, const char *value);
 
 #endif

@@ -34,7 +34,7 @@ static inline bool is_share_of_runs(const struct column *column)
 const char *kpi_covers_name(enum kpi_covers covers);
 struct kpi_meaning kpi_meaning_of(const struct kpi *kpi);
 void kpi_meanings_store(struct point_settings *settings, const struct kpi *const *kpis, size_t n);
-/* `settings` may be NULL, or those of a file from before 0.7. */
+/* Returns the default if the settings, which may be NULL, do not describe the KPI. */
 struct kpi_meaning kpi_meaning_read(const struct point_settings *settings, const char *kpi);
 
 #endif

@@ -50,8 +50,6 @@ bool settings_price_work(const struct point_settings *settings);
 /* Is the key GROUP, or does it begin with GROUP and a dot? `groups` ends with NULL. */
 bool key_is_in(const char *key, const char *group);
 bool key_is_in_any(const char *key, const char *const *groups);
-/* Is it a key such as `defaults.rules of 0.9`? */
-bool key_names_rules(const char *key);
 
 /* The text for a result file, which the caller frees. It has a line for each key and value. Tabs separate the key, the value
  * and its points, such as "0-3,8" or "all". Backslashes, tabs and newlines are escaped as in C. */

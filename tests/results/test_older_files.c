@@ -1,0 +1,109 @@
+/* The repairs for which cli/earlier/ has no file. Each test writes one run in the form of some release. */
+#include "fixture.h"
+
+#include "results/outcome.h"
+#include "results/repairs.h"
+
+#include <stdlib.h>
+
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+static struct results_file *written(
+	void **state, struct results_header header, struct table_schema runs, const union cell *cells, size_t n_rows)
+{
+	const struct table_schema schemas[TABLES_MAX] = {[TABLE_RUNS] = runs};
+	const char *path = in_folder(state, "old.h5");
+	struct results_error error = {0};
+	header.source = "test";
+	struct journal *journal = journal_open(path, &header, schemas, n_rows, false, &error);
+	assert_non_null(journal);
+	for (size_t row = 0; row < n_rows; row++) {
+		struct run_blocks blocks = {0};
+		block_append(&blocks.tables[TABLE_RUNS], &runs, &cells[row * runs.n_columns]);
+		assert_true(journal_append(journal, row, &blocks, &error));
+		run_blocks_finish(&blocks);
+	}
+	must_complete(journal);
+	struct results_file *file = results_open(path, &error);
+	assert_non_null(file);
+	return file;
+}
+
+static struct run_outcome first_outcome(struct results_file *file)
+{
+	const struct table_schema *schema;
+	const struct block *runs = results_table(file, TABLE_RUNS, &schema, &(struct results_error){0});
+	const struct outcome_columns columns = outcome_columns_of(schema);
+	return outcome_of_row(&columns, runs, 0);
+}
+
+/* The outage of 1 s explains a latency of 2 s, so nothing shows an overload. */
+TEST(a_file_of_0_7_gets_its_evidence_and_todays_declarations)
+{
+	static const struct column columns[] = {{"verdict", COLUMN_STRING}, {"latency_max_s"}, {"outage_max_s"},
+		{"throughput_per_s"}, {"unfinished_cause", COLUMN_STRING}};
+	const union cell cells[] = {{.string = "completed"}, {2}, {1}, {5}, {.string = "overload"}};
+	const struct results_header header = {.scenario = "",
+		.synod_version = "0.7.0",
+		.settings = "kpis.covers_all\titems\tall\nkpis.of_system\tqueue_max divergence gas\tall\n"};
+	struct results_file *file = written(state, header, (struct table_schema){COUNT(columns), columns}, cells, 1);
+	assert_int_equal(first_outcome(file).left.evidence, EVIDENCE_NONE);
+	assert_int_equal(kpi_meaning_read(results_settings(file), "divergence").traits, 0);
+	assert_int_equal(kpi_meaning_read(results_settings(file), "gas").traits, KPI_OF_SYSTEM);
+	assert_int_equal(kpi_meaning_read(results_settings(file), "throughput_per_s").traits, KPI_RATE);
+	assert_string_equal(results_header(file)->settings, header.settings);
+	const struct table_schema *stored;
+	results_stored_runs(file, &stored, &(struct results_error){0});
+	assert_int_equal(stored->n_columns, COUNT(columns));
+	results_close(file);
+}
+
+TEST(only_an_older_file_has_the_kpis_of_users_before_its_notes)
+{
+	static const struct column columns[] = {{"verdict", COLUMN_STRING}, {"training_diverged"}, {"notes", COLUMN_STRING},
+		{"unfinished_cause", COLUMN_STRING}, {"unfinished_evidence", COLUMN_STRING}};
+	const union cell cells[] = {{.string = "completed"}, {1}, {.string = ""}, {.string = ""}, {.string = ""}};
+	for (int is_old = 0; is_old < 2; is_old++) {
+		const struct results_header header = {.scenario = "", .synod_version = is_old ? "1.9.0" : "2.0.0"};
+		struct results_file *file = written(state, header, (struct table_schema){COUNT(columns), columns}, cells, 1);
+		assert_int_equal(first_outcome(file).left.has_diverged, !is_old);
+		results_close(file);
+	}
+}
+
+TEST(the_switches_of_a_stored_scenario_become_settings)
+{
+	static const struct column columns[] = {{"verdict", COLUMN_STRING}};
+	const struct results_header header = {.scenario = "defaults:\n  rules of 1.2: off\n  rules of 1.3: on\n",
+		.synod_version = "1.9.0",
+		.settings = "validators\t4\tall\n"};
+	struct results_file *file = written(
+		state, header, (struct table_schema){1, columns}, &(union cell){.string = "completed"}, 1);
+	assert_string_equal(settings_get(results_settings(file), 0, "rules of 1.2"), "off");
+	assert_string_equal(settings_get(results_settings(file), 0, "rules of 1.3"), "on");
+	results_close(file);
+}
+
+static void expect_first_case(void **state, const char *scenario, const char *second, const char *wanted)
+{
+	static const struct column columns[] = {{"case", COLUMN_STRING}};
+	const union cell cells[] = {{.string = "two lies"}, {.string = second}};
+	struct results_file *file = written(state, (struct results_header){.scenario = scenario, .synod_version = "1.9.0"},
+		(struct table_schema){1, columns}, cells, 2);
+	const struct table_schema *schema;
+	const struct block *runs = results_table(file, TABLE_RUNS, &schema, &(struct results_error){0});
+	assert_string_equal(block_get(runs, schema, 0, 0).string, wanted);
+	assert_string_equal(block_get(runs, schema, 1, 0).string, second);
+	assert_string_equal(results_repairs(file)->stored_scenario, scenario);
+	results_close(file);
+}
+
+TEST(a_case_is_renamed_only_if_it_stays_distinct_and_the_scenario_lists_it)
+{
+	expect_first_case(state, "zip:\n  case:\n  - two lies\n  - two lies more\n", "two lies more", "equivocation");
+	expect_first_case(state, "zip: {case: [two lies, equivocation]}", "equivocation", "two lies");
+	expect_first_case(state, "zip: {case: [two lies, split lie]}", "split lie", "two lies");
+	expect_first_case(state, "zip: points.csv\npanels: [{where: case=two lies}]", "other", "two lies");
+}
+
+ALL_TESTS_WITH(folder_setup, folder_teardown);
