@@ -1,8 +1,7 @@
 #include "base/library.h"
 
-#include "base/system.h"
-
 #include <dlfcn.h>
+#include <stdio.h>
 #include <string.h>
 
 static FILE *lasting_stream; /* NULL: it is never replaced */
@@ -18,9 +17,9 @@ static void *open_library(const char *name, int flags)
 	if (lasting_stream == NULL || lasting_stream == present) {
 		return dlopen(name, flags);
 	}
-	system_set_stdout(lasting_stream);
+	stdout = lasting_stream;
 	void *library = dlopen(name, flags);
-	system_set_stdout(present);
+	stdout = present;
 	return library;
 }
 

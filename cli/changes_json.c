@@ -3,7 +3,6 @@
 #include "verify_changes.h"
 
 #include "base/memory.h"
-#include "base/system.h"
 #include "base/text.h"
 #include "first_difference.h"
 
@@ -159,13 +158,13 @@ static const char *without_last_newline(char *text)
 void changes_json_begin(struct collected_output *output)
 {
 	output->before = stdout;
-	system_set_stdout(must(open_memstream(&output->text, &output->n_bytes)));
+	stdout = must(open_memstream(&output->text, &output->n_bytes));
 }
 
 static void end_collecting(struct collected_output *output)
 {
 	FILE *collected = stdout;
-	system_set_stdout(output->before);
+	stdout = output->before;
 	fclose(collected);
 }
 

@@ -1,7 +1,6 @@
 #include "list_brief.h"
 
 #include "base/memory.h"
-#include "base/system.h"
 #include "base/text_wrap.h"
 
 #include <stdbool.h>
@@ -138,8 +137,8 @@ void brief_print(struct brief_list *list)
 void brief_print_lines(const char *list, void (*print)(void))
 {
 	struct text_wrapping lines;
-	system_set_stdout(text_wrap_begin(&lines, stdout));
+	stdout = text_wrap_begin(&lines, stdout);
 	print();
-	system_set_stdout(text_cut_end(&lines, "  "));
+	stdout = text_cut_end(&lines, "  ");
 	printf("`synod list %s --long` prints the whole text of each entry.\n", list);
 }

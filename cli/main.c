@@ -75,7 +75,7 @@ bool option_number(const char *option, const char *text, long long min, long lon
 static void print_usage(void)
 {
 	struct text_wrapping wrapping;
-	system_set_stdout(text_wrap_begin(&wrapping, stdout));
+	stdout = text_wrap_begin(&wrapping, stdout);
 	printf("synod " SYNOD_VERSION
 		   ": a simulator of consensus protocols\n\nusage: synod COMMAND [OPTION...] [ARGUMENT...]\n");
 	for (size_t i = 0, group = 0; commands[i] != NULL; i++) {
@@ -86,7 +86,7 @@ static void print_usage(void)
 	}
 	printf(
 		"\n`synod help COMMAND` describes a command's options, with an example. `synod --version` prints the version.\n");
-	system_set_stdout(text_wrap_end(&wrapping, 0));
+	stdout = text_wrap_end(&wrapping, 0);
 }
 
 /* What a new user sees first: commands that work in any folder, for the program as it was called. */
@@ -137,7 +137,7 @@ static void print_options(const struct command *command, bool rare)
 static void print_help(const struct command *command)
 {
 	struct text_wrapping wrapping;
-	system_set_stdout(text_wrap_begin(&wrapping, stdout));
+	stdout = text_wrap_begin(&wrapping, stdout);
 	printf("synod %s: %s\n\n", command->name, command->summary);
 	usage_print(stdout, command);
 	fputs(command->options->name != NULL ? "\noptions:\n" : "", stdout);
@@ -154,7 +154,7 @@ static void print_help(const struct command *command)
 			"accept numbers without a unit in a scenario, and read them as s, 1/s, bytes, bit/s or ether");
 	}
 	printf("  %-26s %s\n", "-h, --help", "print this text");
-	system_set_stdout(text_wrap_end(&wrapping, 0));
+	stdout = text_wrap_end(&wrapping, 0);
 }
 
 static int unknown_option(const struct command *command, const char *text)
@@ -284,9 +284,9 @@ static int run_command(const struct command *command, int argc, char **argv)
 		}
 		if (strcmp(argv[i], "--help") == 0 || strcmp(argv[i], "-h") == 0) {
 			struct text_wrapping wrapping;
-			system_set_stdout(text_wrap_begin(&wrapping, stdout));
+			stdout = text_wrap_begin(&wrapping, stdout);
 			print_help(command);
-			system_set_stdout(text_wrap_end(&wrapping, 0));
+			stdout = text_wrap_end(&wrapping, 0);
 			status = EXIT_DONE;
 			continue;
 		}
@@ -385,7 +385,7 @@ int main(int argc, char **argv)
 	text_guard_output();
 	library_keep_stdout();
 	restart_keep(argv);
-	system_begin(argv[0]);
+	system_begin();
 	builtin_add();
 	scenario_find_scripts_with(shipped_script);
 	gsl_set_error_handler_off(); /* its default handler ends the program; results without a value are printed as

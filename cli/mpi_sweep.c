@@ -29,7 +29,7 @@
 
 #define FIRST 0
 #define SILENT_WAIT_MS 5000
-#define MPI_MODULE SYSTEM_LIBRARY("synod-mpi", "")
+#define MPI_MODULE "synod-mpi.so"
 
 struct ranks {
 	const struct launched *launched;

@@ -4,7 +4,6 @@
 
 #include "base/library.h"
 #include "base/memory.h"
-#include "base/system.h"
 #include "base/text.h"
 
 #include <stdlib.h>
@@ -89,7 +88,7 @@ static bool load(struct library *out, char why[ZIP_WHY])
 #define WANTED(name) {#name, &out->name},
 	const struct library_symbol wanted[] = {FUNCTIONS(WANTED){0}};
 	const char *cause;
-	enum library_outcome outcome = library_load(SYSTEM_LIBRARY("libarchive", ".13"), false, wanted, &cause);
+	enum library_outcome outcome = library_load("libarchive.so.13", false, wanted, &cause);
 	if (outcome == LIBRARY_ABSENT) {
 		snprintf(why, ZIP_WHY,
 			"archives need the library libarchive, which cannot be loaded (Debian: libarchive13): %.300s", cause);

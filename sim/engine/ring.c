@@ -9,7 +9,7 @@
 
 #define RING_MIN 16
 /* Rings of at least this many bytes use pages directly from the system. Pages cost nothing until they are used,
- * and on Linux they grow without a copy. */
+ * and they grow without a copy. */
 #define RING_MAPPED ((size_t)1 << 20)
 
 static char *extend(void *old, size_t from, size_t to)

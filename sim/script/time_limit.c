@@ -34,7 +34,6 @@ static void on_second(int number)
 	}
 }
 
-/* On macOS, the thread's variables may be gone by now. */
 static void delete_timer(void *own)
 {
 	system_timer_stop(own);

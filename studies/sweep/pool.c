@@ -10,7 +10,7 @@
 #include <stdlib.h>
 
 #define PAUSE_NS (SIM_SECOND / 5)
-#define STACK_BYTES_MIN ((size_t)8 << 20) /* as is usual with glibc; macOS would give 512 KiB, and musl 128 KiB */
+#define STACK_BYTES_MIN ((size_t)8 << 20) /* glibc gives only 2 MiB after `ulimit -s unlimited` */
 
 struct pool {
 	struct pool_work work;

@@ -46,7 +46,7 @@ WRAP(pid_t, fork, void)
 	notice_abort("an input would start a process");
 }
 
-WRAP(int, system_spawn, void)
+WRAP(int, posix_spawn, void)
 {
 	notice_abort("an input would start a program");
 }

@@ -7,7 +7,6 @@
 #ifdef HAVE_XGBOOST
 
 #include "base/library.h"
-#include "base/system.h"
 
 bool xgboost_load(struct xgboost *out, char error[256])
 {
@@ -27,9 +26,9 @@ bool xgboost_load(struct xgboost *out, char error[256])
 		{0},
 	};
 	const char *why;
-	enum library_outcome outcome = library_load(SYSTEM_LIBRARY("libxgboost", ".0"), false, wanted, &why);
+	enum library_outcome outcome = library_load("libxgboost.so.0", false, wanted, &why);
 	if (outcome == LIBRARY_ABSENT) {
-		outcome = library_load(SYSTEM_LIBRARY("libxgboost", ""), false, wanted, &why);
+		outcome = library_load("libxgboost.so", false, wanted, &why);
 	}
 	if (outcome == LIBRARY_ABSENT) {
 		snprintf(error, 256,

@@ -3,7 +3,7 @@
  * For process_ask, a program ends each answer with the line `done`, if its first answer ends so. Any other program has
  * finished its answer when it is idle: it has read its whole input, and all its threads and children sleep. Real time
  * therefore does not decide which lines answer which question. A program that sleeps on a real clock also counts as
- * idle, and its later output is an error. Only Linux shows that a program is idle. */
+ * idle, and its later output is an error. */
 #ifndef SIM_PROCESS_H
 #define SIM_PROCESS_H
 
