@@ -52,7 +52,8 @@ use_program() {
 	check "$1: pack and verify" as_user "$2" 'synod pack sensors.h5 --figures figures -o paper.zip; synod verify paper.zip'
 	check "$1: the manual, licences and headers" as_user "$2" 'cd "$(dirname "$(command -v synod)")/.."
 		ls share/doc/synod/docs/guide/tutorial.md share/doc/synod/licences/gsl.txt include/synod/synod/protocol.h
-		ls share/doc/synod/protocols/streamlet.c; ! grep /usr/local share/pkgconfig/synod.pc'
+		ls share/doc/synod/licences/utf8proc.txt share/doc/synod/protocols/streamlet.c
+		! grep /usr/local share/pkgconfig/synod.pc'
 	check "$1: a copy of Raft compiles and runs" use_copy "$2"
 	check "$1: a link to gnuplot" as_user "$2" 'ln -s "$(dirname "$(command -v synod)")/../lib/synod/gnuplot"; ./gnuplot --version'
 }
