@@ -1,6 +1,7 @@
 /* Shortens a long text so that it still differs from some others. */
 #include "base/memory.h"
 #include "base/text_wrap.h"
+#include "base/unicode.h"
 
 #include <assert.h>
 #include <stdbool.h>
@@ -9,16 +10,24 @@
 
 #define CONTEXT 25 /* characters on both sides of a difference */
 
-static bool continues_character(char c)
+static size_t character_bytes(const char *text)
 {
-	return ((unsigned char)c & 0xc0) == 0x80;
+	return unicode_character(text, UNICODE_BYTES_MAX).n_bytes;
+}
+
+size_t text_n_characters(const char *text)
+{
+	size_t n = 0;
+	for (; *text != '\0'; text += character_bytes(text)) {
+		n++;
+	}
+	return n;
 }
 
 const char *text_after(const char *text, size_t k)
 {
-	while (*text != '\0' && (k > 0 || continues_character(*text))) {
-		text++;
-		k -= !continues_character(*text);
+	for (; *text != '\0' && k > 0; k--) {
+		text += character_bytes(text);
 	}
 	return text;
 }
@@ -26,10 +35,9 @@ const char *text_after(const char *text, size_t k)
 /* The number of common characters at the beginning of both texts. */
 static size_t alike(const char *a, const char *b)
 {
-	size_t bytes = 0, n = 0;
-	while (a[bytes] != '\0' && a[bytes] == b[bytes]) {
-		bytes++;
-		n += !continues_character(a[bytes]);
+	size_t n = 0;
+	for (size_t at = 0; a[at] != '\0' && strncmp(a + at, b + at, character_bytes(a + at)) == 0; n++) {
+		at += character_bytes(a + at);
 	}
 	return n;
 }

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/text_wrap.h"
+#include "base/unicode.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -71,10 +72,16 @@ void text_table_explain(FILE *out, const char *const *texts, size_t n, size_t i)
 	free(text);
 }
 
+/* Combining accents need bytes, but no columns. */
+static bool is_long_setting(const char *text)
+{
+	return text_columns(text) > SETTING_WIDTH || strlen(text) >= TEXT_LABEL_MAX - 1;
+}
+
 bool text_table_label(char label[TEXT_LABEL_MAX], const char *text, size_t number)
 {
 	char kind[32] = "";
-	bool is_long = text_n_characters(text) > SETTING_WIDTH;
+	bool is_long = is_long_setting(text);
 	if (!is_long) {
 		snprintf(label, TEXT_LABEL_MAX, "%s", text);
 	} else {
@@ -270,13 +277,14 @@ static size_t upper_part(const struct layout *layout, size_t column)
 
 static size_t column_width(const struct layout *layout, size_t column)
 {
-	size_t upper = upper_part(layout, column);
-	size_t widest = text_n_characters(layout->table->headings[column].text + upper);
-	const char *above = layout->table->headings[column].above;
-	upper = above != NULL ? text_n_characters(above) : upper;
+	const struct text_heading *heading = &layout->table->headings[column];
+	const size_t n_upper = upper_part(layout, column);
+	const size_t upper = heading->above != NULL ? text_columns(heading->above)
+												: unicode_columns(heading->text, n_upper);
+	size_t widest = text_columns(heading->text + n_upper);
 	widest = upper > widest ? upper : widest;
 	for (size_t row = 0; row < layout->n_rows; row++) {
-		size_t width = text_n_characters(cell(layout, row, column));
+		size_t width = text_columns(cell(layout, row, column));
 		widest = width > widest ? width : widest;
 	}
 	return widest;
@@ -310,7 +318,7 @@ static void print_row(const struct layout *layout, const struct part *part, size
 		const bool is_cut = row == UPPER_HEADING && heading->above == NULL;
 		text = row == UPPER_HEADING && !is_cut ? heading->above : text;
 		int n_bytes = (int)(is_cut ? upper : strlen(text));
-		int pad = (int)(part->widths[i] - (is_cut ? upper : text_n_characters(text)));
+		int pad = (int)(part->widths[i] - unicode_columns(text, (size_t)n_bytes));
 		bool right = heading->kind == TEXT_NUMBER;
 		if (n_bytes > 0) {
 			fprintf(layout->out, "%*s%.*s", blanks + (right ? pad : 0), "", n_bytes, text);
@@ -382,12 +390,13 @@ static void join_values(struct layout *layout, uint64_t settings)
 		size_t k = i / layout->n_rows, b = i % layout->n_rows;
 		for (size_t a = 0; a < b && (settings >> k & 1) != 0 && same(layout, b, k) == b; a++) {
 			char joined[TEXT_LABEL_MAX], **cells = layout->table->cells;
-			if (same(layout, a, k) != a ||
-				strlen(cells[a * n_columns + k]) + 2 + strlen(cells[b * n_columns + k]) > SETTING_WIDTH ||
-				!are_alike(layout, settings, k, a, b)) {
+			if (same(layout, a, k) != a) {
 				continue;
 			}
 			snprintf(joined, sizeof(joined), "%s, %s", cells[a * n_columns + k], cells[b * n_columns + k]);
+			if (is_long_setting(joined) || !are_alike(layout, settings, k, a, b)) {
+				continue;
+			}
 			for (size_t row = 0; row < layout->n_rows; row++) {
 				layout->printed[row] = layout->printed[row] && same(layout, row, k) != b;
 				if (same(layout, row, k) == a) {

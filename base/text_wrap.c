@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/system.h"
+#include "base/unicode.h"
 
 #include <stdbool.h>
 #include <stdarg.h>
@@ -20,11 +21,6 @@ size_t text_screen_width(size_t otherwise)
 	return width > 0 ? width : otherwise;
 }
 
-static bool begins_character(char c)
-{
-	return ((unsigned char)c & 0xc0) != 0x80;
-}
-
 void text_append(char *out, size_t size, const char *format, ...)
 {
 	size_t length = strlen(out);
@@ -34,28 +30,21 @@ void text_append(char *out, size_t size, const char *format, ...)
 	va_end(arguments);
 }
 
-size_t text_n_characters(const char *text)
+size_t text_columns(const char *text)
 {
-	size_t n = 0;
-	for (; *text != '\0'; text++) {
-		n += begins_character(*text);
-	}
-	return n;
+	return unicode_columns(text, strlen(text));
 }
 
 /* The indentation of the rest of a line. */
 static size_t hanging(const char *line, size_t n_bytes, size_t width)
 {
-	size_t own = strspn(line, " "), at = own;
-	while (at < n_bytes && at < width / 2) {
-		at += strcspn(line + at, " ");
-		size_t gap = strspn(line + at, " ");
-		at += gap;
-		if (gap > 1) {
-			return at < n_bytes && at < width / 2 ? at : own;
-		}
+	const size_t own = strspn(line, " ");
+	const char *gap = memmem(line + own, n_bytes - own, "  ", 2);
+	if (gap == NULL) {
+		return own;
 	}
-	return own;
+	const size_t at = (size_t)(gap - line) + strspn(gap, " "), column = unicode_columns(line, at);
+	return at < n_bytes && column < width / 2 ? column : own;
 }
 
 static void print_line(FILE *out, const char *line, size_t n_bytes, size_t width)
@@ -65,10 +54,9 @@ static void print_line(FILE *out, const char *line, size_t n_bytes, size_t width
 		size_t n = 0, end = 0, blank = 0; /* `blank`: the last place for a break */
 		while (end < n_bytes && n < room + 1) {
 			blank = line[end] == ' ' && end > strspn(line, " ") ? end : blank;
-			n++;
-			do {
-				end++;
-			} while (end < n_bytes && !begins_character(line[end]));
+			const struct character character = unicode_character(line + end, n_bytes - end);
+			n += character.n_columns;
+			end += character.n_bytes;
 		}
 		if (n <= room || blank == 0) {
 			/* a word that is longer than the line remains whole */
@@ -116,13 +104,15 @@ FILE *text_wrap_end(struct text_wrapping *wrapping, size_t width)
 /* The bytes of the first words of a line, which leave room for " ..." within the width. The first word is always kept. */
 static size_t fitting_bytes(const char *line, size_t width)
 {
-	size_t end = strspn(line, " "), n_characters = 0;
+	size_t end = strspn(line, " "), n_columns = 0;
 	end += strcspn(line + end, " ");
-	for (size_t at = 0; line[at] != '\0' && n_characters + strlen(" ...") <= width; at++) {
+	for (size_t at = 0, n = strlen(line); at < n && n_columns + strlen(" ...") <= width;) {
 		if (at > end && line[at] == ' ' && line[at - 1] != ' ') {
 			end = at;
 		}
-		n_characters += begins_character(line[at]);
+		const struct character character = unicode_character(line + at, n - at);
+		n_columns += character.n_columns;
+		at += character.n_bytes;
 	}
 	return end;
 }
@@ -136,7 +126,7 @@ FILE *text_cut_end(struct text_wrapping *wrapping, const char *start)
 		if (*next == '\n') {
 			*next++ = '\0';
 		}
-		if (strncmp(line, start, strlen(start)) == 0 && text_n_characters(line) > width) {
+		if (strncmp(line, start, strlen(start)) == 0 && text_columns(line) > width) {
 			fprintf(wrapping->out, "%.*s ...\n", (int)fitting_bytes(line, width), line);
 		} else {
 			fprintf(wrapping->out, "%s\n", line);

@@ -2,6 +2,8 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/text_wrap.h"
+#include "base/unicode.h"
 #include "tables/column_types.h"
 #include "tables/common_unit.h"
 
@@ -208,15 +210,6 @@ static void print_rest(const struct csv_table *table, size_t first, const struct
 	fputc('\n', out);
 }
 
-static int n_characters(const char *text)
-{
-	int n = 0;
-	for (; *text != '\0'; text++) {
-		n += (*text & 0xc0) != 0x80;
-	}
-	return n;
-}
-
 const char *table_account(const struct csv_table *table, const struct table_use *use, struct arena *arena)
 {
 	assert(table->types != NULL);
@@ -228,7 +221,7 @@ const char *table_account(const struct csv_table *table, const struct table_use 
 	int width = 0;
 	print_rows(table, use, out);
 	for (size_t i = 0; i < table->n_columns && use->columns != NULL; i++) {
-		const int n = n_characters(excerpt(table_column(table, i).written).text);
+		const int n = (int)text_columns(excerpt(table_column(table, i).written).text);
 		width = n > width && n <= NAME_WIDTH_MAX ? n : width;
 	}
 	for (size_t i = 0; i < table->n_columns && use->columns != NULL; i++) {
@@ -236,8 +229,7 @@ const char *table_account(const struct csv_table *table, const struct table_use 
 		const size_t n_before = n_lines[name_index_add(&roles, role, &scratch)]++;
 		if (n_before < LINES_PER_ROLE) {
 			const struct excerpt name = excerpt(table_column(table, i).written);
-			const int n_blanks = width - n_characters(name.text);
-			fprintf(out, "  %s%*s  %-8s  ", name.text, n_blanks > 0 ? n_blanks : 0, "", role);
+			fprintf(out, "  %-*s  %-8s  ", unicode_field(name.text, (size_t)width), name.text, role);
 			print_content(table, i, use, out);
 		} else if (n_before == LINES_PER_ROLE) {
 			print_rest(table, i, use, width, out);

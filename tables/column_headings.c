@@ -1,10 +1,12 @@
 #include "tables/headings.h"
 
 #include "base/text.h"
+#include "base/unicode.h"
 
 #include <assert.h>
 #include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -202,7 +204,7 @@ double unit_convert(double value, const struct heading_unit *from, const struct 
 	return (value * from->size + (from->zero - to->zero)) / to->size;
 }
 
-/* Appends a word in lower case and in the singular. `latency` and `delay` are the same word. */
+/* Appends a word after case folding, and in the singular. `latency` and `delay` are the same word. */
 static void add_word(struct heading *heading, const char *word, size_t n)
 {
 	unsigned start = heading->starts[heading->n_words];
@@ -216,6 +218,12 @@ static void add_word(struct heading *heading, const char *word, size_t n)
 		to[i] = (char)tolower((unsigned char)word[i]);
 	}
 	to[n] = '\0';
+	if (!unicode_is_ascii(to, n)) {
+		char *folded = unicode_folded(to);
+		snprintf(to, room + 1, "%s", folded);
+		free(folded);
+		n = strlen(to);
+	}
 	if (n > 3 && to[n - 1] == 's' && to[n - 2] != 's') {
 		to[--n] = '\0';
 	}

@@ -2,6 +2,7 @@
 #include "csv_reader.h"
 
 #include "base/text.h"
+#include "base/unicode.h"
 #include "csv_number.h"
 #include "dates.h"
 #include "notation.h"
@@ -262,7 +263,7 @@ static bool is_no_value(const struct csv *csv, size_t i, const char *text)
 	const struct name_list *more = &csv->rows.statement->more_missing;
 	bool missing = csv->typed[i].only_empty_is_missing ? *text == '\0' : csv_is_missing(text);
 	for (size_t k = 0; k < more->n && !missing; k++) {
-		missing = strcasecmp(text, more->names[k]) == 0;
+		missing = unicode_same_folded(text, more->names[k]);
 	}
 	return missing;
 }

@@ -1,5 +1,6 @@
 #include "sim/columns.h"
 
+#include "base/unicode.h"
 #include "column_search.h"
 #include "notation.h"
 #include "tables/cells.h"
@@ -9,7 +10,6 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #define MOMENTS_LEAST 8 /* fewer rows often rise by chance */
 
@@ -406,7 +406,7 @@ size_t column_called(const struct csv_table *table, const char *name)
 	}
 	size_t alike = SIZE_MAX, n_alike = 0;
 	for (size_t i = 0; i < n; i++) { /* its unit is unknown to headings */
-		if (strcasecmp(table_column(table, i).stem, name) == 0) {
+		if (unicode_same_folded(table_column(table, i).stem, name)) {
 			n_alike++;
 			alike = i;
 		}

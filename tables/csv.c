@@ -12,6 +12,7 @@
 #include "base/foreign.h"
 #include "base/sort_order.h"
 #include "base/text.h"
+#include "base/unicode.h"
 #include "tables/network_tables.h"
 #include "tables/row_labels.h"
 
@@ -20,7 +21,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 bool csv_fail(struct csv *csv, const struct csv_row *row, const char *format, ...)
 {
@@ -42,7 +42,7 @@ static int compare_names(const void *a, const void *b)
 static bool is_in_row(const struct csv_row *row, const char *text)
 {
 	uint32_t i = 0;
-	while (i < row->n && strcasecmp(csv_cell(row, i), text) != 0) {
+	while (i < row->n && !unicode_same_folded(csv_cell(row, i), text)) {
 		i++;
 	}
 	return i < row->n && *text != '\0';
@@ -160,7 +160,7 @@ static const struct csv_row *find_row(const struct csv *csv, const struct csv_ro
 		if (strcmp(text, name) == 0) {
 			return row;
 		}
-		alike = alike == end && strcasecmp(text, name) == 0 ? row : alike;
+		alike = alike == end && unicode_same_folded(text, name) ? row : alike;
 	}
 	return alike;
 }

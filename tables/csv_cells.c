@@ -2,6 +2,7 @@
 #include "csv_reader.h"
 
 #include "base/text.h"
+#include "base/unicode.h"
 #include "csv_number.h"
 #include "notation.h"
 #include "tables/cells.h"
@@ -254,7 +255,8 @@ static bool read_numbers(struct csv *csv, struct cell *cells)
 /* Are there two sources that differ only in leading zeros? */
 static bool has_padded_namesakes(struct csv *csv, size_t i)
 {
-	if (csv->request->source == NULL || csv->names == NULL || strcasecmp(csv->request->source, csv->names[i]) != 0) {
+	if (csv->request->source == NULL || csv->names == NULL ||
+		!unicode_same_folded(csv->request->source, csv->names[i])) {
 		return false;
 	}
 	struct name_index written = {0}, bare = {0};
@@ -357,7 +359,7 @@ static void prepare_columns(struct csv *csv, struct csv_unit *units)
 	for (size_t i = 0; i < table->n_columns && may_have_units; i++) {
 		const struct heading heading = heading_read(csv->names[i]);
 		const char *names = csv->request->names;
-		if (!heading_ends_with(&heading, "unit") || (names != NULL && strcasecmp(names, csv->names[i]) == 0) ||
+		if (!heading_ends_with(&heading, "unit") || (names != NULL && unicode_same_folded(names, csv->names[i])) ||
 			(csv->rows.statement->exact && csv->typed[i].stated != NULL)) {
 			continue;
 		}

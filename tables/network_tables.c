@@ -1,13 +1,14 @@
 #include "tables/network_tables.h"
 
+#include "base/unicode.h"
 #include "tables/take_columns.h"
 
 #include <assert.h>
 #include <ctype.h>
 #include <math.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 bool delay_samples_check(const struct csv_table *samples, char error[256])
 {
@@ -89,21 +90,23 @@ bool regions_pair_check(const struct csv_table *matrix, size_t one, size_t other
 }
 
 /* Shortens a region's name as the built-in matrices do: `eu-west-1` to `euw1`, `Tokyo` to `tokyo`. */
-static void region_shorten(const char *name, char out[64])
+static void region_shorten(const char *written, char out[64])
 {
+	char *folded = unicode_folded(written);
 	size_t n = 0;
-	while (*name != '\0' && n < 63) {
+	for (const char *name = folded; *name != '\0' && n < 63;) {
 		size_t n_letters = 1;
-		out[n] = (char)tolower((unsigned char)*name);
+		out[n] = *name;
 		for (const char *part = PARTS_OF_REGION; n > 0 && *part != '\0';) {
 			size_t n_part = strcspn(part, "|");
-			n_letters = strncasecmp(name, part, n_part) == 0 ? n_part : n_letters;
+			n_letters = strncmp(name, part, n_part) == 0 ? n_part : n_letters;
 			part += n_part + (part[n_part] == '|');
 		}
 		n += isalnum((unsigned char)*name) || (unsigned char)*name >= 0x80;
 		name += n_letters;
 	}
 	out[n] = '\0';
+	free(folded);
 }
 
 size_t region_row(const struct csv_table *matrix, const char *name)

@@ -2,6 +2,7 @@
 #include "csv_reader.h"
 
 #include "base/text.h"
+#include "base/unicode.h"
 #include "csv_number.h"
 #include "notation.h"
 #include "tables/take_columns.h"
@@ -9,7 +10,6 @@
 #include <assert.h>
 #include <math.h>
 #include <stdio.h>
-#include <strings.h>
 
 #define UNITS_COMPARED 16
 
@@ -200,7 +200,7 @@ static bool has_different_cells(const struct csv *csv, size_t k, const char *two
 	const struct heading heading = heading_read(csv->names[k]);
 	const char *names = csv->request->names;
 	if (csv->typed[k].type == TYPE_NUMBER || !heading_ends_with(&heading, "unit") ||
-		(names != NULL && strcasecmp(names, csv->names[k]) == 0)) {
+		(names != NULL && unicode_same_folded(names, csv->names[k]))) {
 		return false;
 	}
 	two[0] = "";

@@ -59,5 +59,5 @@ char *unpack_text(const char *path, size_t bytes_max, char error[256])
 		bytes = inflated(packed, &n, bytes_max, error);
 		free(packed);
 	}
-	return bytes == NULL ? NULL : text_decode(bytes, n, error);
+	return bytes == NULL ? NULL : text_of_bytes(bytes, n, "save it as UTF-8, which Excel calls \"CSV UTF-8\"", error);
 }

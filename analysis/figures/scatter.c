@@ -145,7 +145,7 @@ static enum figure_outcome draw_panels(
 		.shared_y = true};
 	for (size_t i = 0; i < n_panels; i++) {
 		const char *label = job_key_label(job, scatter->keys[i], true);
-		page.x_label = text_n_characters(label) > text_n_characters(page.x_label) ? label : page.x_label;
+		page.x_label = text_columns(label) > text_columns(page.x_label) ? label : page.x_label;
 	}
 	const struct axis *colours = &scatter->layout.axes[AXIS_COLOUR];
 	page.legend_heading = colours->heading;

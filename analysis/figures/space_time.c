@@ -376,7 +376,7 @@ static bool touches(const struct box *a, const struct box *b)
 static bool place_word(
 	const struct drawing *drawing, const struct space_time_word *word, double begins, struct box *place)
 {
-	double wide = (double)text_n_characters(word->text) * EM * WORD_PT;
+	double wide = (double)text_columns(word->text) * EM * WORD_PT;
 	double x = time_pt(drawing, word->at_s);
 	double y = height_pt(drawing, word->line);
 	/* The cost of each place in covered arrows. Places right after the time are best. Labels further away would seem to
@@ -569,7 +569,7 @@ bool space_time_draw(const struct figures_request *request, const char *name, co
 	survey(&drawing);
 	size_t longest = 0;
 	for (size_t i = 0; i < figure->n_lines; i++) {
-		size_t length = text_n_characters(figure->lines[i]);
+		size_t length = text_columns(figure->lines[i]);
 		longest = length > longest ? length : longest;
 	}
 	struct page page = {

@@ -1,23 +1,27 @@
 #include "text_width.h"
 
+#include "base/unicode.h"
+
 #include <ctype.h>
 #include <math.h>
 #include <stdbool.h>
 #include <string.h>
 
-/* The width of the character that begins with this byte, in ems. */
-static double byte_ems(char byte)
+/* The width of the character that begins at this byte, in ems. Its further bytes add nothing. */
+static double byte_ems(const char *at)
 {
 	static const struct {
 		const char *characters;
 		double ems;
 	} classes[] = {{" ',.:;/|ijlIJ", .32}, {"!()-[]frt", .4}, {"?*_csz", .54}, {"#&+<=>^~w", .84}, {"%@mMW", .98}};
-	const unsigned char c = (unsigned char)byte;
-	if (c >= 0x80) { /* Chinese, Japanese and Korean characters are squares */
-		return c < 0xC0 ? 0 : c < 0xE3 ? .7 : 1;
+	const unsigned char c = (unsigned char)*at;
+	if (c >= 0x80) {
+		static const double by_columns[] = {0, .7, 1}; /* Chinese, Japanese and Korean characters are squares */
+		const struct character character = unicode_character(at, UNICODE_BYTES_MAX);
+		return character.code == UNICODE_INVALID ? 0 : by_columns[character.n_columns];
 	}
 	for (size_t i = 0; i < sizeof(classes) / sizeof(classes[0]); i++) {
-		if (strchr(classes[i].characters, byte) != NULL) {
+		if (strchr(classes[i].characters, c) != NULL) {
 			return classes[i].ems;
 		}
 	}
@@ -28,7 +32,7 @@ static double bytes_pt(const char *text, size_t n, double size_pt)
 {
 	double ems = 0;
 	for (size_t i = 0; i < n; i++) {
-		ems += byte_ems(text[i]);
+		ems += byte_ems(text + i);
 	}
 	return ems * size_pt;
 }
@@ -69,7 +73,7 @@ size_t text_break(char *text, double size_pt, double room_pt)
 	double line_pt = 0;
 	char *space = NULL;
 	for (char *c = text; *c != '\0'; c++) {
-		line_pt += byte_ems(*c) * size_pt;
+		line_pt += byte_ems(c) * size_pt;
 		if (*c == ' ' && c > text && c[1] != '\0' && !is_bound(c) && !follows_letter(text, c)) {
 			space = c;
 		}

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
+#include "base/unicode.h"
 #include "scenarios/as_data.h"
 
 #include <stdarg.h>
@@ -106,19 +107,12 @@ static size_t break_bytes(const char *text, size_t n)
 	return 0;
 }
 
-static bool continues_character(char c)
-{
-	return ((unsigned char)c & 0xc0) == 0x80;
-}
-
 size_t place_advance(struct place *place, const char *text, size_t n)
 {
-	size_t i = break_bytes(text, n);
-	place->column = i ? 0 : place->column + 1;
-	place->line += i > 0;
-	for (i += i == 0; i < n && continues_character(text[i]); i++) {
-	}
-	return i;
+	const size_t n_break = break_bytes(text, n);
+	place->column = n_break > 0 ? 0 : place->column + 1;
+	place->line += n_break > 0;
+	return n_break > 0 ? n_break : unicode_character(text, n).n_bytes;
 }
 
 /* Copies the part of the line around the column, and replaces control characters. */
@@ -140,10 +134,7 @@ static void copy_line(struct diagnostic *d, const struct source *source)
 	d->caret = d->column - first + (first ? 4 : 0);
 	uint32_t character = 0;
 	while (at < end && !break_bytes(at, (size_t)(end - at)) && character < first + LINE_SHOWN) {
-		size_t n = 1;
-		while (n < 4 && at + n < end && continues_character(at[n])) {
-			n++;
-		}
+		const size_t n = unicode_character(at, (size_t)(end - at)).n_bytes;
 		if (character >= first) {
 			unsigned char c = (unsigned char)*at;
 			if ((c < 0x20 && c != '\t') || c == 0x7f || (c >= 0x80 && n == 1)) {
@@ -347,15 +338,16 @@ static void print_one(const struct diagnostic *d, bool stopped, FILE *out)
 	if (d->shown) {
 		fprintf(out, "%5u | %s\n      | ", d->line + 1, d->shown);
 		/* Keeps tabs, so that the caret is below its character. */
-		const char *at = d->shown;
+		const char *at = d->shown, *end = at + strlen(at);
 		for (uint32_t i = 0; i < d->caret; i++) {
-			fputc(*at == '\t' ? '\t' : ' ', out);
-			if (*at) {
-				at++;
+			const struct character character = at < end ? unicode_character(at, (size_t)(end - at))
+														: (struct character){' ', 0, 1};
+			if (character.code == '\t') {
+				fputc('\t', out);
+			} else {
+				fprintf(out, "%*s", (int)character.n_columns, "");
 			}
-			while (continues_character(*at)) {
-				at++;
-			}
+			at += character.n_bytes;
 		}
 		fputs("^\n", out);
 	}

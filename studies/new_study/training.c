@@ -59,7 +59,7 @@ static uint32_t count_owners(struct study *study)
 	struct name_index names = {0};
 	for (size_t row = 0; row < table->n_rows; row++) {
 		if (!has_gap[row]) {
-			name_index_add(&names, row_owner(table, row, owners, arena), arena);
+			row_owner(table, row, owners, &names, arena);
 		}
 	}
 	return names.n;

@@ -99,6 +99,10 @@ TEST(lines_are_broken_between_words)
 		{20, "  -q  show no progress\n", "  -q  show no\n      progress\n"},
 		{8, "±±±± ±±±±\n", "±±±±\n±±±±\n"},
 		{9, "±±±± ±±±±\n", "±±±± ±±±±\n"},
+		{8, "東京 大阪\n", "東京\n大阪\n"},
+		{9, "東京 大阪\n", "東京 大阪\n"},
+		{3, "e\u0301 o\u0308\n", "e\u0301 o\u0308\n"},
+		{14, "東京  one two three\n", "東京  one two\n      three\n"},
 	};
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		char *text;

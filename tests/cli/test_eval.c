@@ -273,7 +273,7 @@ TEST(refuses_wrong_input)
 	refuses("printf 'confidence,score\\n1,2\\n' | $SYNOD eval mean -", "found no column of values");
 	refuses("printf '' | $SYNOD eval mean -", "standard input is empty");
 	refuses("printf 'a\\n' | $SYNOD eval mean -", "there are no rows under the header");
-	refuses("printf '1\\0002\\n' | $SYNOD eval mean -", "NUL");
+	refuses("printf '1\\0002\\n' | $SYNOD eval mean -", "line 1 has the byte 0x00");
 	expect("$SYNOD eval mean nothing.csv", 3, "nothing.csv can't be read");
 	expect("$SYNOD eval mean .", 3, "it is a folder");
 	expect("$SYNOD eval --help", 0, "example:\n  synod eval krum");

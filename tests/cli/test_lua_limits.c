@@ -54,11 +54,4 @@ TEST(a_reason_stays_on_its_line)
 	expect("$SYNOD trace mine.yaml --set protocol=lines.lua --until '50 ms' || true", 0, "a\\nb\\nc\n");
 }
 
-TEST(scripts_may_be_in_utf_16)
-{
-	expect(
-		"iconv -f UTF-8 -t UTF-16 $SOURCE/scenarios/lua/quorum.lua >wide.lua && $SYNOD run mine.yaml -q --set protocol=wide.lua",
-		0, "completed");
-}
-
 ALL_TESTS_WITH(prepare, remove_folder);

@@ -45,7 +45,7 @@ bool fuzz_scenarios(char *input, size_t n_bytes)
 	return is_accepted;
 }
 
-/* The input is like a line of stored_tables.txt without escapes, or else it is a whole file in any encoding. */
+/* The input is like a line of stored_tables.txt without escapes, or else it is a whole file of any bytes. */
 bool fuzz_tables(char *input, size_t n_bytes)
 {
 	if (strstr(input, " | ") == NULL) {

@@ -32,9 +32,6 @@ TEST(test_junk)
 	expect_part(elf, sizeof(elf), "t.yaml:1:1: error: a text can't contain the character U+007F");
 	expect_part("ab\xff", 3, "t.yaml:1:3: error: byte 0xff is not UTF-8 text");
 	expect_part("a: b\nc: \0d\n", 11, "t.yaml:2:4: error: a text can't contain the character U+0000");
-	expect_part("\xff\xfe"
-				"a\0:\0",
-		6, "t.yaml: error: this is UTF-16");
 	expect_part("a: \xc3", 4, "t.yaml:1:4: error: byte 0xc3");
 	expect_part("a: \xed\xa0\x80", 6, "error: byte 0xed"); /* half of a surrogate pair */
 	expect_part("a: \xc0\x80", 5, "error: byte 0xc0");     /* an overlong NUL */

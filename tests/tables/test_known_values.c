@@ -147,15 +147,16 @@ TEST(units)
 	}
 }
 
-/* The letters are the first and the last of their ranges, and their neighbours. The compositions are from Python's unicodedata. */
+/* The expected values are from Python's `unicodedata.normalize` and `str.casefold`. */
 TEST(spellings_of_one_class)
 {
 	static const struct {
 		const char *names[2];
 		bool are_one;
-	} cases[] = {{{"Cat", "cAT"}, true}, {{"Ab", "ab"}, false}, {{"OK", "ok"}, true}, {{"ÀÞa", "àþa"}, true},
-		{{"abc×", "abc÷"}, false}, {{"abcß", "abcÿ"}, false}, {{"ΑΩa", "αωa"}, true}, {{"АЯa", "аяa"}, true},
-		{{"e\u0323\u0302", "\u1ec7"}, true}, {{"\u1100\u1161", "\uac00"}, true},
+	} cases[] = {{{"Cat", "cAT"}, true}, {{"Ab", "ab"}, false}, {{"Łódź", "ŁÓDŹ"}, true}, {{"Straße", "STRASSE"}, true},
+		{{"οδός", "ΟΔΌΣ"}, true}, {{"Łó", "łó"}, false}, {{"\u0928\u093c", "\u0929"}, true}, {{"OK", "ok"}, true},
+		{{"ÀÞa", "àþa"}, true}, {{"abc×", "abc÷"}, false}, {{"abcß", "abcÿ"}, false}, {{"ΑΩa", "αωa"}, true},
+		{{"АЯa", "аяa"}, true}, {{"e\u0323\u0302", "\u1ec7"}, true}, {{"\u1100\u1161", "\uac00"}, true},
 		{{"\u1112\u1175\u11c2", "\ud7a3"}, true}, {{"\u1100\u1161\u11a8", "\uac01"}, true},
 		{{"\u1113\u1161", "\ud7a4"}, false}, {{"\u1100\u1176", "\uae4c"}, false}, {{"\uac00\u11c3", "\uac1c"}, false},
 		{{"\uac01\u11a8", "\uac02"}, false}, {{"\u304b\u3099", "\u304c"}, true}};

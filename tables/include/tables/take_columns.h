@@ -14,8 +14,10 @@ struct row_place {
 	char text[32];
 };
 struct row_place row_place(const struct csv_table *table, size_t row);
-/* A cell as the name of its row's client, in the arena. */
-const char *row_owner(const struct csv_table *table, size_t row, size_t column, struct arena *arena);
+/* Adds a cell to `names` as the name of its row's client or validator, with composed accents, and returns its number. */
+struct name_index;
+uint32_t row_owner(
+	const struct csv_table *table, size_t row, size_t column, struct name_index *names, struct arena *arena);
 
 /* Does a column of numbered names have at most n of them, as the setting `key` says? True for numbers. */
 bool names_fit(const struct csv_table *table, size_t column, int64_t n, const char *key, char error[256]);

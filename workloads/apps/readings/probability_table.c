@@ -4,13 +4,13 @@
  * and repeats reports therefore needs to know nothing of vectors. */
 #include "readings.h"
 
+#include "base/unicode.h"
 #include "tables/take_columns.h"
 #include "workloads/probabilities.h"
 
 #include <ctype.h>
 #include <math.h>
 #include <string.h>
-#include <strings.h>
 
 #define KEY "probability_of"
 
@@ -66,7 +66,8 @@ static struct probability_heading split_heading(struct table_reader *reader, con
 		const bool begins_word = at == 0 || is_separator(heading[at - 1]) ||
 			(isalpha((unsigned char)heading[at - 1]) && isdigit((unsigned char)heading[at]));
 		for (size_t c = 0; c < classes->n && begins_word; c++) {
-			if ((in_any_case && at > 0 ? strcasecmp : strcmp)(heading + at, classes->names[c]) == 0) {
+			if (strcmp(heading + at, classes->names[c]) == 0 ||
+				(in_any_case && at > 0 && unicode_same_folded(heading + at, classes->names[c]))) {
 				char *source = arena_strdup(&reader->scratch, heading);
 				source[at > 0 && is_separator(heading[at - 1]) ? at - 1 : at] = '\0';
 				return (struct probability_heading){source, c};
@@ -92,7 +93,7 @@ static void match_whole_headings(const struct table_reader *reader, struct proba
 		}
 		for (size_t i = 0; i < reader->table->n_columns && !is_found; i++) {
 			if (!reader->used[i] && headings[i].source == NULL &&
-				strcasecmp(reader->table->column_names[i], classes->names[c]) == 0) {
+				unicode_same_folded(reader->table->column_names[i], classes->names[c])) {
 				headings[i] = (struct probability_heading){"", c};
 			}
 		}

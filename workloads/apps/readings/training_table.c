@@ -34,10 +34,12 @@ static const char *const *name_rows(const struct table_reader *reader, size_t ow
 {
 	const struct readings_data *data = reader->data;
 	const char **names = arena_array(reader->arena, const char *, data->n_rows);
+	struct name_index owners = {0};
 	for (size_t i = 0, row = 0; i < data->n_rows; row++) {
 		assert(row < reader->table->n_rows);
 		if (reader->table->lines[row] == data->rows[i].line) {
-			names[i++] = row_owner(reader->table, row, owner, reader->arena);
+			const uint32_t number = row_owner(reader->table, row, owner, &owners, reader->arena);
+			names[i++] = owners.names[number];
 		}
 	}
 	return names;
