@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "base/spelling.h"
 #include "results/verdict.h"
+#include "unquoted.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -171,8 +172,23 @@ static bool are_spelled_alike(const char *text, const char *value)
 	return are_alike;
 }
 
+static bool are_alike_unquoted(const char *text, const char *value)
+{
+	if (strpbrk(text, "\"'") == NULL && strpbrk(value, "\"'") == NULL) {
+		return false;
+	}
+	char *a = value_unquoted(text), *b = value_unquoted(value);
+	const bool are_alike = a != NULL && b != NULL && are_spelled_alike(a, b);
+	free(a);
+	free(b);
+	return are_alike;
+}
+
 bool text_reads(const char *text, const char *value)
 {
+	if (are_alike_unquoted(text, value)) {
+		return true;
+	}
 	const bool has_spellings = isdigit((unsigned char)text[0]) || strchr(text, '{') != NULL;
 	return equal_without_blanks(text, value) || (has_spellings && are_spelled_alike(text, value));
 }

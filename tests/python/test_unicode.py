@@ -132,4 +132,17 @@ class Widths(Case):
             self.assertEqual(columns(line[:line.index("7")]), caret.index("^"), label)
 
 
+class Selections(Case):
+    def test_where_selects_a_swept_dict_whatever_its_texts_contain(self):
+        files = ["Zürich.csv", "a, b.csv", "a: #b.csv", 'it\'s "x".csv', "plain.csv"]
+        for i, name in enumerate(files):
+            Path(name).write_text(f"delay (ms)\n{i + 1}\n")
+        values = [{"kind": "empirical", "file": name} for name in files]
+        result = synod.run(SCENARIO, sweep={"network.latency": values, "validators": [4, 7]}, replications=2)
+        for i, value in enumerate(values):
+            for given in value, dict(reversed(value.items())):
+                means = result.stats("latency_mean_s", by="validators", where={"network.latency": given}).groups["mean"]
+                self.assertAlmostEqual(means.iloc[0], 5 * (i + 1) / 1000, msg=given)  # PBFT takes five message delays
+
+
 main()

@@ -47,6 +47,10 @@ TEST(test_reads)
 	assert_true(text_reads("5ms", "5 ms"));
 	assert_true(text_reads("[[0,1], [2]] ", "[[0, 1], [2]]"));
 	assert_true(text_reads("[]", "none") && text_reads("none", "[]"));
+	assert_true(text_reads("{\"b\": \"Z\\u00fcrich\", \"a\": \"0.1 s\"}", "{a: 100 ms, b: \"Zürich\"}"));
+	assert_true(text_reads("[Zürich, 'a, b']", "[\"Zürich\", \"a, b\"]"));
+	assert_false(text_reads("[a, b]", "[\"a, b\"]"));
+	assert_false(text_reads("[\"a\", &b", "[a]"));
 	assert_false(text_reads("5 m", "5 ms"));
 	assert_false(text_reads("5 ms", "5 m"));
 }
