@@ -6,6 +6,7 @@
 #include "archive/program.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/unicode.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -66,14 +67,15 @@ char *pack_readme(const struct packed *packed)
 	fprintf(out, "%s\nPAPERS BEHIND THE SIMULATED PROTOCOLS AND ATTACKS\n\n    synod cite ", packed->figures);
 	text_print_shell(out, file);
 	fputs("\n\nFILES\n\n", out);
-	fprintf(out, "    %-20s  the results: `synod show` prints them, and any HDF5 tool reads them\n", file);
+	fprintf(out, "    %-*s  the results: `synod show` prints them, and any HDF5 tool reads them\n",
+		unicode_field(file, 20), file);
 	fprintf(out, "    %-20s  the settings of the simulations\n%s", "scenario.yaml", packed->files);
 	if (packed->figures[0] != '\0') {
 		fprintf(out, "    %-20s  the data of the figures, and scripts that draw them with gnuplot\n", "figures/");
 	}
 	for (size_t i = 0; i < packed->n_modules; i++) {
 		snprintf(file, sizeof(file), "modules/%s/", packed->modules[i]);
-		fprintf(out, "    %-20s  the source code of a module, which extends synod\n", file);
+		fprintf(out, "    %-*s  the source code of a module, which extends synod\n", unicode_field(file, 20), file);
 	}
 	if (packed->programs[0] != '\0') {
 		fprintf(out,

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/unicode.h"
 #include "tables/headings.h"
 
 #include <stdarg.h>
@@ -137,6 +138,7 @@ static void print_section(const struct scenario_draft *draft, const char *sectio
 			continue;
 		}
 		width += fprintf(out, "%s%s", at->value[0] == '\n' ? "" : " ", at->value);
+		width -= unicode_field(at->value, 0); /* the bytes that take no column of their own */
 		if (at->comment != NULL) {
 			fprintf(out, "%*s  # ", width < COMMENT_COLUMN ? COMMENT_COLUMN - width : 0, "");
 			text_print_line(out, at->comment, strlen(at->comment));
