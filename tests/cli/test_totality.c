@@ -174,7 +174,6 @@ TEST(scripts_can_tell_invented_transactions)
 		"end\n");
 	expect(RUN "--strict --set protocol=known.lua", 0, "completed");
 	write_file("own.lua",
-		"require 'blocks'\n"
 		"function request(transaction) submitted = (submitted or 0) + 1 commit(transaction + 1, transaction) end\n");
 	expect(RUN "--strict --set protocol=own.lua", 0, "completed");
 }
