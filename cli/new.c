@@ -13,8 +13,10 @@
 #include "shipped_scenarios.h"
 
 #include "results/output.h"
+#include "scenarios/scenario.h"
 
 #include <errno.h>
+#include <libgen.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -193,6 +195,42 @@ static bool options_fit(const struct option_values *values)
 	return true;
 }
 
+/* Returns NULL if the text is no valid scenario for a file at `path`. */
+static struct scenario_file *read_at(const char *text, const char *path)
+{
+	char *copy = memory_copy_text(path);
+	struct diagnostics *ignored = diagnostics_create();
+	struct scenario_file *file = scenario_parse(text, strlen(text), path, dirname(copy), NULL, 0, ignored);
+	diagnostics_destroy(ignored);
+	free(copy);
+	return file;
+}
+
+/* A scenario finds scripts and data in its own folder, so a copy in another folder may not run. Explains this and returns false
+ * in that case. */
+static bool copy_finds_its_files(const char *text, const char *original, const char *path)
+{
+	struct scenario_file *file = read_at(text, path);
+	if (file != NULL) {
+		scenario_close(file);
+		return true;
+	}
+	file = read_at(text, original);
+	if (file == NULL) {
+		return true; /* it has other problems, such as a module that is not loaded */
+	}
+	complain("%s would not find the files that %s reads. Copy these files next to it first:", path, original);
+	size_t n;
+	const char *const *paths = scenario_paths(file, &n);
+	for (size_t i = 0; i < n; i++) {
+		if (strcmp(paths[i], original) != 0) {
+			fprintf(stderr, "  %s\n", paths[i]);
+		}
+	}
+	scenario_close(file);
+	return false;
+}
+
 static int write_plugin(const struct option_values *values, const char *name)
 {
 	const char *kind = option_last(&values[OPTION_KIND]), *like = option_last(&values[OPTION_LIKE]);
@@ -240,6 +278,15 @@ static int run(const struct option_values *values, const char *const *arguments,
 		text = new_data_scenario(values + OPTION_DATA, like != NULL, path, &account);
 		if (text == NULL) {
 			free(path);
+			return EXIT_USAGE;
+		}
+	} else if (like != NULL) {
+		char *original = own != NULL ? memory_copy_text(like) : shipped_path(like);
+		const bool would_run = copy_finds_its_files(text, original, path);
+		free(original);
+		if (!would_run) {
+			free(path);
+			free(text);
 			return EXIT_USAGE;
 		}
 	}

@@ -56,7 +56,6 @@ TEST(a_program_claims_its_accuracy)
 	expect(CLAIMING("sd 0"), 1, "`sd` must be above 0");
 }
 
-/* The stored answers of version 0.3 have no question for a claim, and must still stand for their program. */
 TEST(a_program_is_asked_for_its_error_on_a_table_only_if_it_counts)
 {
 	write_file("t.csv", "x,y\n1,2\n4,8\n3,6\n2,4\n4,9\n1,3\n2,5\n1,1\n3,7\n2,3\n4,7\n3,5\n");

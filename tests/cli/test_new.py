@@ -81,6 +81,19 @@ class New(unittest.TestCase):
             with self.subTest(name):
                 self.follow(self.output(f"synod new copy{i} --like {name}"), f"--shard 0/1000 -o copy{i}.h5")
 
+    def test_a_copy_needs_the_files_next_to_its_original(self) -> None:
+        (self.folder / "own").mkdir()
+        (self.folder / "own/wide.csv").write_text(tables()["wide.csv"])
+        (self.folder / "own/a.yaml").write_text(
+            "protocol: raft\nworkload: {kind: readings, data: wide.csv, sources: [a, b, c], truth: truth}\n")
+        self.follow(self.output("synod new own/b --like own/a.yaml"))
+        for i, original in enumerate(["own/a.yaml", "lua/flaws/ibft"]):
+            refused = self.attempt(f"synod new copy{i} --like {original}")
+            self.assertEqual(refused.returncode, 2)
+            self.assertFalse((self.folder / f"copy{i}.yaml").exists())
+            self.output(f"cp {' '.join(refused.stderr.splitlines()[1:])} .")
+            self.output(f"synod new copy{i} --like {original} && synod check copy{i}.yaml")
+
     def test_each_template_of_a_plugin(self) -> None:
         kinds = re.split(", | or ", re.search("KIND is (.*)", self.output("synod new --help"))[1])
         templates = (Path(__file__).parents[2] / "scenarios/new").glob("*.lua")

@@ -149,12 +149,6 @@ def synod(folder: Path, *words: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run([os.environ["SYNOD"], *words], cwd=folder, capture_output=True, text=True, check=False)
 
 
-def without_key(scenario: Part) -> Part:
-    """For release 0.8, in which only a fault turns the repetitions on."""
-    network = {key: value for key, value in scenario["network"].items() if key != "repetitions"}
-    return {**scenario, "network": network, "faults": [{"kind": "loss", "probability": 0}, *scenario["faults"]]}
-
-
 def decided_before(pair: Part, end_s: float, folder: Path) -> tuple[Rows, Rows]:
     """The items that each run has decided before that time. There are none if synod refuses the scenario."""
     (folder / "s.yaml").write_text(json.dumps(pair))
@@ -171,13 +165,12 @@ def decided_before(pair: Part, end_s: float, folder: Path) -> tuple[Rows, Rows]:
     return runs
 
 
-def check(case: int, has_key: bool, folder: Path) -> tuple[str, str, str]:
+def check(case: int, folder: Path) -> tuple[str, str, str]:
     """Returns the outcome of a pair, the kind of its later part, and the description of its first difference."""
     rng = random.Random(case)
     protocol, is_fault = PROTOCOLS[case % len(PROTOCOLS)], rng.random() < .5
     for _ in range(DRAWS_MAX):
         scenario, key, part, from_s = draw(rng, protocol, is_fault, folder)
-        scenario = scenario if has_key else without_key(scenario)
         pair = {name: value for name, value in scenario.items() if name != key}
         pair["sweep"] = {key: [scenario[key], [*scenario[key], part]]}
         expected, rows = decided_before(pair, from_s, folder)
@@ -194,10 +187,9 @@ def check(case: int, has_key: bool, folder: Path) -> tuple[str, str, str]:
 def main(n: int = 2000, first: int = 0) -> bool:
     outcomes: collections.Counter[str] = collections.Counter()
     kinds = set()
-    has_key = "network.repetitions" in synod(Path.cwd(), "list", "keys").stdout
     for case in range(first, first + n):
         with tempfile.TemporaryDirectory() as folder:
-            outcome, kind, difference = check(case, has_key, Path(folder))
+            outcome, kind, difference = check(case, Path(folder))
         outcomes[outcome] += 1
         kinds.add(kind)
         if outcome == "failed":

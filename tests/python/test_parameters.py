@@ -401,7 +401,7 @@ class Names(Case):
         numpy.testing.assert_allclose(errors, [4 / 5, 0], atol=1e-5)
 
     def test_each_parameter_has_a_key(self):
-        """The keys that stay synod's are those of version 1.7, so that scripts keep their meaning."""
+        """Only the keys that synod needs for every function get the prefix `own_`."""
         names = self.names("aggregator")
         taken = "before begin binary by_stake columns command context cost data faulty form keep kind kpis log name " \
                 "norm order parameters patience s trials type".split()

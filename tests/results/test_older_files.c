@@ -71,16 +71,15 @@ TEST(only_an_older_file_has_the_kpis_of_users_before_its_notes)
 	}
 }
 
-TEST(the_switches_of_a_stored_scenario_become_settings)
+TEST(an_imitated_release_becomes_a_setting)
 {
 	static const struct column columns[] = {{"verdict", COLUMN_STRING}};
-	const struct results_header header = {.scenario = "defaults:\n  rules of 1.2: off\n  rules of 1.3: on\n",
+	const struct results_header header = {.scenario = "defaults:\n  rules of 0.9: off\n  rules of 1.0: off\n",
 		.synod_version = "1.9.0",
 		.settings = "validators\t4\tall\n"};
 	struct results_file *file = written(
 		state, header, (struct table_schema){1, columns}, &(union cell){.string = "completed"}, 1);
-	assert_string_equal(settings_get(results_settings(file), 0, "rules of 1.2"), "off");
-	assert_string_equal(settings_get(results_settings(file), 0, "rules of 1.3"), "on");
+	assert_string_equal(settings_get(results_settings(file), 0, "behaviour of release"), "1.1");
 	results_close(file);
 }
 
@@ -104,6 +103,19 @@ TEST(a_case_is_renamed_only_if_it_stays_distinct_and_the_scenario_lists_it)
 	expect_first_case(state, "zip: {case: [two lies, equivocation]}", "equivocation", "two lies");
 	expect_first_case(state, "zip: {case: [two lies, split lie]}", "split lie", "two lies");
 	expect_first_case(state, "zip: points.csv\npanels: [{where: case=two lies}]", "other", "two lies");
+}
+
+/* Shards are merged only if their scenarios are equal, although each may have the runs of other cases. */
+TEST(a_scenario_is_renamed_whichever_runs_its_file_has)
+{
+	static const struct column columns[] = {{"case", COLUMN_STRING}};
+	const struct results_header header = {.synod_version = "1.9.0",
+		.scenario = "title: 'one lie'\nzip: {case: [one lie, \"two lies\"]}\npanels: [{where: case=two lies}]\n"};
+	struct results_file *file = written(
+		state, header, (struct table_schema){1, columns}, &(union cell){.string = "one lie"}, 1);
+	assert_string_equal(results_header(file)->scenario,
+		"title: 'one lie'\nzip: {case: [no equivocation, \"equivocation\"]}\npanels: [{where: case=equivocation}]\n");
+	results_close(file);
 }
 
 ALL_TESTS_WITH(folder_setup, folder_teardown);
