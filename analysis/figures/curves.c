@@ -1,7 +1,6 @@
 #include "curves.h"
 
 #include "user_axes.h"
-#include "usual_series.h"
 
 #include "base/memory.h"
 #include "base/sort_order.h"
@@ -680,7 +679,7 @@ enum figure_outcome curves_draw(
 	struct plot plot;
 	plot_measure(&plot, curves->job->request, &page);
 	page.top_pt += curves_notes_pt(curves, &plot);
-	if (!curves_begin_plot(curves, &plot, &page, error)) {
+	if (!plot_begin(&plot, curves->job->request, curves->job->name, &page, error)) {
 		free(own);
 		return FIGURE_FAILED;
 	}
@@ -700,7 +699,18 @@ enum figure_outcome curves_draw(
 	}
 	free(own);
 	theories_log(&curves->theories, curves->job->request->log);
-	return curves_end_plot(curves, &plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
+	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
+}
+
+enum figure_outcome draw_with_added_kpis(struct figure_job *job, curves_figure *draw, struct results_error *error)
+{
+	/* The first attempt has curves of its own, so that the second one starts afresh. */
+	struct figure_job attempt = *job;
+	struct curves curves = {.job = &attempt, .x = job->curves->x, .max_panels = job->curves->max_panels};
+	attempt.curves = &curves;
+	const enum figure_outcome outcome = draw(&attempt, true, error);
+	curves_finish(&curves);
+	return outcome == FIGURE_NOTHING ? draw(job, false, error) : outcome;
 }
 
 bool curves_choose_x(struct curves *curves, struct results_error *error)

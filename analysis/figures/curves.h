@@ -55,7 +55,6 @@ enum spread {
 struct curves {
 	enum spread spread;
 	struct figure_job *job;
-	struct usual_series *usual; /* see usual_series.h; NULL: no KPIs are added */
 	struct layout layout;
 	const struct table_schema *schema; /* of curves_read */
 	struct sample *samples;            /* of a table; NULL if the figure only uses the table of runs */
@@ -175,5 +174,10 @@ bool curves_are_spaced(const struct curves *curves);
 struct estimate curve_estimate(const struct curve *curve, const struct shown_kpi *kpi, size_t x);
 /* Is the line to the i-th point omitted (skips_a_count)? */
 bool curve_skips(const struct curves *curves, const struct curve *curve, size_t i);
+
+typedef enum figure_outcome curves_figure(struct figure_job *job, bool adds_kpis, struct results_error *error);
+
+/* Draws a figure with its added KPIs, or without them if their curves do not fit. */
+enum figure_outcome draw_with_added_kpis(struct figure_job *job, curves_figure *draw, struct results_error *error);
 
 #endif

@@ -3,7 +3,6 @@
 #include "curves.h"
 #include "runs/study_keys.h"
 #include "sweep_subjects.h"
-#include "usual_series.h"
 
 #include <math.h>
 #include <string.h>

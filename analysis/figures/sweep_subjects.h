@@ -1,5 +1,4 @@
-/* The KPIs that a sweep is about. A figure that chooses its own KPIs adds these after its usual ones, so that scripts find the
- * usual series at the same place in its data. */
+/* The KPIs that a sweep is about. A figure that chooses its own KPIs adds these after its usual ones. */
 #ifndef ANALYSIS_SWEEP_SUBJECTS_H
 #define ANALYSIS_SWEEP_SUBJECTS_H
 
