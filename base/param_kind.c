@@ -116,22 +116,18 @@ struct value_list *param_by_validator(const struct param *param, const void *val
 
 struct param_word param_word(const struct param *param, size_t i)
 {
-	const unsigned with_words = PARAM_AUTO | PARAM_OFF | PARAM_N | PARAM_NONE | PARAM_UNLIMITED | PARAM_ALL;
+	const unsigned with_words = PARAM_AUTO | PARAM_N | PARAM_NONE;
 	if ((param->flags & with_words) == 0 && param->no_limit.words == NULL) {
 		return (struct param_word){NULL};
 	}
-	const int64_t unlimited = param->kind == PARAM_BANDWIDTH ? 0 : INT64_MAX;
 	const struct {
 		bool is_there;
 		struct param_word word;
 	} all[] = {
 		{param->flags & PARAM_AUTO, {"auto", PARAM_AUTO_VALUE}},
-		{param->flags & PARAM_OFF, {"off", SIM_NEVER}},
 		{param->flags & PARAM_N, {"n", .validators = true}},
 		{param->flags & PARAM_NONE, {"none", -1}},
 		{param->no_limit.words != NULL, {param->no_limit.words, param->no_limit.value}},
-		{param->flags & PARAM_UNLIMITED, {"unlimited", unlimited}},
-		{param->flags & PARAM_ALL, {"all", INT64_MAX}},
 	};
 	for (size_t k = 0; k < sizeof(all) / sizeof(all[0]); k++) {
 		if (all[k].is_there && i-- == 0) {

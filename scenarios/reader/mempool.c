@@ -28,7 +28,8 @@ static const struct param batches_params[] = {
 		.help = "time after which a validator resends a batch, a batch's hash or a fetch request that has had no "
 				"effect. The time doubles with each of the first three retries. `auto` includes the time needed to "
 				"exchange full batches with all validators"},
-	{SETTING(DURATION, "headers", headers_ns), .flags = PARAM_OFF, RANGE(1e6, 1e15), .fallback = "off", .unit = "s",
+	{SETTING(DURATION, "headers", headers_ns), .no_limit = {"off", SIM_NEVER}, RANGE(1e6, 1e15), .fallback = "off",
+		.unit = "s",
 		.help = "minimum time between two Narwhal headers of a validator. If it is set, the hashes of batches pass "
 				"through Narwhal's rounds of certified headers before they reach the consensus protocol, as in "
 				"Narwhal-HotStuff"},

@@ -13,18 +13,13 @@ TEST(every_kind_has_an_entry)
 	}
 }
 
-/* Tables of modules that were written before `no_limit` say the same by flags. */
-TEST(flags_are_words)
+TEST(flags_and_no_limit_give_words)
 {
 	static const struct {
 		struct param param;
 		const char *words;
 		int64_t value;
 	} rows[] = {
-		{{.kind = PARAM_DURATION, .flags = PARAM_OFF}, "off", SIM_NEVER},
-		{{.kind = PARAM_INT, .flags = PARAM_UNLIMITED}, "unlimited", INT64_MAX},
-		{{.kind = PARAM_BANDWIDTH, .flags = PARAM_UNLIMITED}, "unlimited", 0},
-		{{.kind = PARAM_INT, .flags = PARAM_ALL}, "all", INT64_MAX},
 		{{.kind = PARAM_INT, .flags = PARAM_NONE}, "none", -1},
 		{{.kind = PARAM_INT, .no_limit = {"off|unlimited", 7}}, "off|unlimited", 7},
 	};

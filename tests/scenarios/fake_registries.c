@@ -33,7 +33,8 @@ static const struct param pbft_params[] = {
 		.help = "transactions"},
 	{.name = "view_timeout",
 		.kind = PARAM_DURATION,
-		.flags = PARAM_AUTO | PARAM_OFF,
+		.flags = PARAM_AUTO,
+		.no_limit = {"off", SIM_NEVER},
 		.offset = offsetof(struct fake_protocol, view_timeout_ns),
 		.fallback = "auto",
 		.auto_delays = {20},
@@ -69,7 +70,8 @@ static const struct param raft_params[] = {
 		.fallback = "64"},
 	{.name = "election_timeout",
 		.kind = PARAM_DURATION_RANGE,
-		.flags = PARAM_AUTO | PARAM_OFF,
+		.flags = PARAM_AUTO,
+		.no_limit = {"off", SIM_NEVER},
 		.offset = offsetof(struct fake_protocol, election_timeout_ns),
 		.fallback = "auto",
 		.auto_delays = {10, 20},
@@ -271,7 +273,7 @@ static const struct registry arrivals = {
 
 #define TIMEOUT \
 	{ \
-		.name = "client_timeout", .kind = PARAM_DURATION, .flags = PARAM_AUTO | PARAM_OFF, \
+		.name = "client_timeout", .kind = PARAM_DURATION, .flags = PARAM_AUTO, .no_limit = {"off", SIM_NEVER}, \
 		.offset = offsetof(struct workload_common, client_timeout_ns), .fallback = "auto", .auto_delays = {40}, \
 		.auto_min_ns = { \
 			2 * SIM_SECOND \
@@ -317,7 +319,8 @@ static const struct param dimweight_params[] = {
 		.fallback = "auto"},
 	{.name = "deadline",
 		.kind = PARAM_DURATION,
-		.flags = PARAM_AUTO | PARAM_OFF,
+		.flags = PARAM_AUTO,
+		.no_limit = {"off", SIM_NEVER},
 		.offset = offsetof(struct workload_common, deadline_ns),
 		.fallback = "auto"},
 	TIMEOUT,
@@ -426,7 +429,7 @@ FAKES(aggregator, &mean.plugin, &median.plugin, &trimmed.plugin);
 			.offset = offsetof(struct attack_common, from_ns), \
 			.fallback = "0 s"}, \
 	{ \
-		.name = "until", .kind = PARAM_DURATION, .flags = PARAM_OFF, \
+		.name = "until", .kind = PARAM_DURATION, .no_limit = {"off", SIM_NEVER}, \
 		.offset = offsetof(struct attack_common, until_ns), .fallback = "off" \
 	}
 
@@ -462,7 +465,7 @@ FAKES(attack, &gradient.plugin, &silent.plugin);
 #define WHEN \
 	{.name = "from", .kind = PARAM_DURATION, .offset = offsetof(struct fault_common, from_ns), .fallback = "0 s"}, \
 	{ \
-		.name = "until", .kind = PARAM_DURATION, .flags = PARAM_OFF, \
+		.name = "until", .kind = PARAM_DURATION, .no_limit = {"off", SIM_NEVER}, \
 		.offset = offsetof(struct fault_common, until_ns), .fallback = "off" \
 	}
 
