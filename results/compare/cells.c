@@ -23,11 +23,6 @@ static bool feeds_notes(const struct column *column)
 		is_text(column, "acted_keys");
 }
 
-bool diff_is_promised(const struct column *column)
-{
-	return !has_sentences(column) && !feeds_notes(column);
-}
-
 /* Is the column a digest of real numbers, or their text? */
 static bool encodes_reals(const char *table, const struct column *column)
 {

@@ -26,7 +26,7 @@ static const struct script_file *script_with(struct arena *arena, const char *te
 	int file = mkstemp(path);
 	assert_int_equal(write(file, text, strlen(text)), strlen(text));
 	close(file);
-	const struct script_file *script = script_read(arena, path, &lua, why);
+	const struct script_file *script = script_read_for(NULL, arena, path, &lua, why);
 	unlink(path);
 	return script;
 }

@@ -152,7 +152,4 @@ const char *diff_other_scenario(
 /* The same for a setting on which runs depend. False: the words name none. */
 bool diff_other_runs(const struct results_header *a, const struct results_header *b, char out[OTHER_SCENARIO_BYTES]);
 
-/* Returns true if the column is compared even between files that different versions of synod have written. */
-bool diff_is_promised(const struct column *column);
-
 #endif
