@@ -312,11 +312,6 @@ void random_units_at(struct random_key key, uint64_t counter, double *out, uint3
 	random_units_from(key, counter, 0, out, n);
 }
 
-void random_normals_at(struct random_key key, uint64_t counter, double *out, uint32_t n)
-{
-	random_normals_from(key, counter, 0, out, n);
-}
-
 double random_ln_gamma(struct random_stream *stream, double alpha)
 {
 	double d = (alpha < 1 ? alpha + 1 : alpha) - 1 / 3.0;

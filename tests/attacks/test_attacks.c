@@ -24,8 +24,9 @@ static void fixture_make(struct fixture *f)
 	*f = (struct fixture){.stream = random_stream_make(1, RANDOM_ATTACK, 0)};
 	dimweight = plugin_make(&f->arena, &workload_registry, "dimweight");
 	linear = plugin_make(&f->arena, &predictor_registry, "linear train=1000");
-	assert_true(
-		prediction_model_train(&f->model, workload_of(dimweight), dimweight.settings, &linear, 1, 0, &f->arena, error));
+	const struct training training = {
+		workload_of(dimweight), dimweight.settings, &linear, .seed = 1, .n_validators = 1};
+	assert_true(prediction_model_learn(&f->model, &training, &f->arena, error));
 }
 
 static double rewrite(struct plugin_value attack, struct fixture *f, const double *seen, double value)

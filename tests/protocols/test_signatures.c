@@ -9,17 +9,17 @@ TEST(sizes_and_verifications)
 {
 	for (uint32_t n = 1; n <= 200; n++) {
 		for (uint32_t signers = 0; signers <= n; signers++) {
-			struct message list = {.size_bytes = 10}, one = {.size_bytes = 10};
-			signatures_show(&list, SIGNATURES_LIST, n, signers, true);
-			signatures_show(&one, SIGNATURES_AGGREGATE, n, signers, false);
-			assert_int_equal(list.size_bytes, 10 + 64 * signers);
+			struct message list = {0}, one = {0};
+			signatures_count(&list, SIGNATURES_LIST, signers, true);
+			signatures_count(&one, SIGNATURES_AGGREGATE, signers, false);
+			assert_int_equal(signatures_bytes(SIGNATURES_LIST, n, signers), 64 * signers);
 			assert_int_equal(message_n_signatures(&list), signers);
 			assert_int_equal(list.flags, 0);
-			assert_int_equal(one.size_bytes, 10 + 96 + n / 8 + (n % 8 != 0));
+			assert_int_equal(signatures_bytes(SIGNATURES_AGGREGATE, n, signers), 96 + n / 8 + (n % 8 != 0));
 			assert_int_equal(message_n_signatures(&one), 1);
 			assert_int_equal(one.flags, MESSAGE_AGGREGATES);
-			signatures_show(&list, SIGNATURES_LIST, n, 3, true); /* another quorum's, in the same message */
-			signatures_show(&one, SIGNATURES_AGGREGATE, n, 3, true);
+			signatures_count(&list, SIGNATURES_LIST, 3, true); /* another quorum's, in the same message */
+			signatures_count(&one, SIGNATURES_AGGREGATE, 3, true);
 			assert_int_equal(message_n_signatures(&list), signers + 3);
 			assert_int_equal(message_n_signatures(&one), 2);
 			assert_int_equal(one.flags, MESSAGE_AGGREGATES | MESSAGE_AGGREGATED);

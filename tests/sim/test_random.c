@@ -155,7 +155,7 @@ TEST(test_vectors_hold_the_single_draws)
 			}
 		}
 	}
-	random_normals_at(key, 99, out, 3000);
+	random_normals_from(key, 99, 0, out, 3000);
 	for (uint32_t i = 0; i < 3000; i++) {
 		assert_true(out[i] == random_normal_at(key, 99, i));
 		uint64_t words[2];
@@ -214,7 +214,7 @@ TEST(test_tail)
 	static double normals[10000], tail[12000];
 	size_t n_tail = 0;
 	for (uint64_t counter = 0; counter < 4000; counter++) {
-		random_normals_at(key, counter, normals, 10000);
+		random_normals_from(key, counter, 0, normals, 10000);
 		for (size_t i = 0; i < 10000; i++) {
 			if (fabs(normals[i]) > ZIGGURAT_R) {
 				assert_true(n_tail < 12000);
@@ -231,7 +231,7 @@ TEST(test_normals_at_counters)
 {
 	struct random_key key = random_key_make(3, RANDOM_LATENCY, 1);
 	for (uint32_t i = 0; i < 1000; i++) {
-		random_normals_at(key, i, draws + (size_t)1000 * i, 1000);
+		random_normals_from(key, i, 0, draws + (size_t)1000 * i, 1000);
 	}
 	check_normals();
 }

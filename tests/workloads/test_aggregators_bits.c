@@ -31,7 +31,8 @@ static struct trial trial_make(uint64_t i)
 		values[k] = i % 7 == 0 ? random_normal(&stream) : few[random_below(&stream, 4 + i % 7)];
 	}
 	struct trial trial = {.given = {.n = n, .dims = dims, .values = values}, .f = (n - 3) / 4};
-	trial.ascending = rows_ascending(&trial.given, &arena);
+	const struct rows ordered = rows_ordered(&trial.given, &arena);
+	trial.ascending = rows_packed(&ordered, &arena);
 	return trial;
 }
 
@@ -174,7 +175,8 @@ TEST(mixing_gives_ties_to_the_first_row)
 	const struct aggregator_common common = {.before = MIXING_NNM};
 	for (uint64_t i = 0; i < TRIALS; i++) {
 		struct trial trial = trial_make(i);
-		const struct rows *rows = &trial.ascending, mixed = rows_mix(&common, rows, trial.f, &arena);
+		const struct rows *rows = &trial.ascending, ordered = rows_mix_ordered(&common, rows, trial.f, &arena);
+		const struct rows mixed = rows_packed(&ordered, &arena);
 		assert_null(mixed.starts); /* modules read `values` */
 		for (uint32_t m = 0; m < mixed.n; m++) {
 			struct near_row near[ROWS_MAX];
@@ -201,7 +203,8 @@ TEST(long_medians_of_three_follow_the_heap_sort)
 		const bool is_zero = k % DIMS / 200 == 2 && random_below(&stream, 4) > 0;
 		values[k] = random_normal(&stream) * (is_zero ? 0 : 1);
 	}
-	const struct rows given = {.n = 3, .dims = DIMS, .values = values}, ascending = rows_ascending(&given, &arena);
+	const struct rows given = {.n = 3, .dims = DIMS, .values = values};
+	const struct rows ordered = rows_ordered(&given, &arena), ascending = rows_packed(&ordered, &arena);
 	const struct plugin_value rule = rule_make("median");
 	aggregator_apply(&rule, &given, 0, out, &arena);
 	for (uint32_t k = 0; k < DIMS; k++) {

@@ -17,8 +17,9 @@ static struct prediction_model train(
 	struct plugin_value linear = plugin_make(arena, &predictor_registry, "linear");
 	set_int(linear, "train", n);
 	char error[256] = "";
-	if (!prediction_model_train(
-			&model, workload_of(dimweight), dimweight.settings, &linear, seed, node, arena, error)) {
+	const struct training training = {
+		workload_of(dimweight), dimweight.settings, &linear, .seed = seed, .node = node, .n_validators = node + 1};
+	if (!prediction_model_learn(&model, &training, arena, error)) {
 		fail_msg("%s", error);
 	}
 	return model;

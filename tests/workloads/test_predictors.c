@@ -499,8 +499,8 @@ TEST(test_oracle)
 	struct prediction_model model;
 	struct plugin_value dimweight = plugin_make(&arena, &workload_registry, "dimweight");
 	struct plugin_value value = plugin_make(&arena, &predictor_registry, "oracle train=20000 sd=.05 bias=.02");
-	assert_true(
-		prediction_model_train(&model, workload_of(dimweight), dimweight.settings, &value, 3, 0, &arena, error));
+	const struct training training = {workload_of(dimweight), dimweight.settings, &value, .seed = 3, .n_validators = 1};
+	assert_true(prediction_model_learn(&model, &training, &arena, error));
 	struct random_stream stream = random_stream_make(3, RANDOM_OBSERVATION, 0);
 	double sum = 0, square_sum = 0;
 	const int n = 20000;

@@ -194,10 +194,3 @@ struct rows rows_mix_ordered(
 	}
 	return mixed;
 }
-
-struct rows rows_mix(
-	const struct aggregator_common *common, const struct rows *rows, uint32_t n_faulty, struct arena *scratch)
-{
-	const struct rows mixed = rows_mix_ordered(common, rows, n_faulty, scratch);
-	return rows_packed(&mixed, scratch);
-}

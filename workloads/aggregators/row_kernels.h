@@ -6,10 +6,12 @@
 
 #include "base/kernels.h"
 
-/* Like rows_ascending and rows_mix, but the results have `starts`, and no row is copied. */
+/* The rows in ascending order: by the first coordinate that differs, then by score, claimed sd and index. Rows without
+ * scores get the score 1. The result is in the arena's memory. It has `starts`, so no row is copied. */
 struct rows rows_ordered(const struct rows *rows, struct arena *arena);
 /* The same in the order of the senders, which the rows must have. */
 struct rows rows_by_sender(const struct rows *rows, struct arena *arena);
+/* Applies the chain of transformations `before` to rows in ascending order. The result is in ascending order too. */
 struct rows rows_mix_ordered(
 	const struct aggregator_common *common, const struct rows *rows, uint32_t n_faulty, struct arena *scratch);
 

@@ -89,10 +89,9 @@ double random_ln_gamma(struct random_stream *stream, double alpha);
 double random_unit_at(struct random_key key, uint64_t counter, uint32_t index);
 double random_normal_at(struct random_key key, uint64_t counter, uint32_t index);
 
-/* Fills out[0..n) with random_*_at(key, counter, 0 .. n-1). */
+/* Fills out[0..n) with random_unit_at(key, counter, 0 .. n-1). */
 void random_units_at(struct random_key key, uint64_t counter, double *out, uint32_t n);
-void random_normals_at(struct random_key key, uint64_t counter, double *out, uint32_t n);
-/* The same from index `first` on; first + n <= 2^32. Half the cost of n single draws. */
+/* The same, or normals, from index `first` on; first + n <= 2^32. Half the cost of n single draws. */
 void random_units_from(struct random_key key, uint64_t counter, uint32_t first, double *out, uint32_t n);
 void random_normals_from(struct random_key key, uint64_t counter, uint32_t first, double *out, uint32_t n);
 /* The normals of the indices 0 .. 3 at `counter` and, from out[4] on, at counter + 1. Costs little more than
