@@ -34,11 +34,6 @@ bool csv_fail(struct csv *csv, const struct csv_row *row, const char *format, ..
 
 /* --- The header --- */
 
-static int compare_names(const void *a, const void *b)
-{
-	return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 static bool is_in_row(const struct csv_row *row, const char *text)
 {
 	uint32_t i = 0;
@@ -120,7 +115,7 @@ static bool take_names(struct csv *csv, const struct csv_row *header, uint32_t f
 	}
 	csv->table->n_columns = n;
 	const char **sorted = memcpy(arena_array(&csv->scratch, const char *, n), csv->names, n * sizeof(*sorted));
-	sort_stable(sorted, n, sizeof(*sorted), compare_names);
+	sort_stable(sorted, n, sizeof(*sorted), order_texts);
 	for (size_t i = 1; i < n; i++) {
 		if (strcmp(sorted[i - 1], sorted[i]) == 0) {
 			return csv_fail(csv, header, "two %s are named `%s`: give each a different name",

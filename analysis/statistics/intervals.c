@@ -134,15 +134,9 @@ double stats_ecdf(const double *ascending, size_t n, double x)
 	return (double)low / (double)n;
 }
 
-static int compare_reals(const void *a, const void *b)
-{
-	double x = *(const double *)a, y = *(const double *)b;
-	return (x > y) - (x < y);
-}
-
 void stats_sort(double *values, size_t n)
 {
-	sort_stable(values, n, sizeof(*values), compare_reals);
+	sort_stable(values, n, sizeof(*values), order_reals);
 }
 
 struct batch_means steady_mean(const double *values, size_t n, size_t n_batches)

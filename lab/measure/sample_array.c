@@ -37,11 +37,6 @@ static void sort_digit(const int64_t *from, int64_t *to, size_t n, int64_t min, 
 	}
 }
 
-static int compare_samples(const void *a, const void *b)
-{
-	return ORDER(*(const int64_t *)a, *(const int64_t *)b);
-}
-
 /* Many samples get a radix sort, beginning with the lowest digit, since latencies differ in few digits. A sort that compares
  * them would take a large part of a simple run's time. */
 void samples_sort(struct samples *samples)
@@ -49,7 +44,7 @@ void samples_sort(struct samples *samples)
 	size_t n = samples->n;
 	int64_t *values = samples->values;
 	if (n < DIGITS / 4) {
-		sort_stable(values, n, sizeof(*values), compare_samples);
+		sort_stable(values, n, sizeof(*values), order_integers);
 		return;
 	}
 	int64_t *other = must(malloc(n * sizeof(*other)));

@@ -135,11 +135,6 @@ static bool is_equal_everywhere(const struct diff *diff, const char *key)
 	return values[0][0] != '\0' && strcmp(values[0], values[1]) == 0;
 }
 
-static int compare_keys(const void *a, const void *b)
-{
-	return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 void diff_list_keys(struct diff *diff)
 {
 	if (diff->sides[0].n_points == 0 || diff->sides[1].n_points == 0) {
@@ -165,7 +160,7 @@ void diff_list_keys(struct diff *diff)
 			}
 		}
 	}
-	sort_stable(keys.all, keys.n, sizeof(*keys.all), compare_keys);
+	sort_stable(keys.all, keys.n, sizeof(*keys.all), order_texts);
 	for (size_t i = 0; i < keys.n; i++) {
 		const bool is_new = i == 0 || strcmp(keys.all[i - 1], keys.all[i]) != 0;
 		if (is_new && !is_description(keys.all[i]) && !is_equal_everywhere(diff, keys.all[i])) {

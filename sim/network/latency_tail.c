@@ -69,12 +69,6 @@ static const struct param empirical_params[] = {
 	PARAM_END,
 };
 
-static int compare(const void *left, const void *right)
-{
-	double a = *(const double *)left, b = *(const double *)right;
-	return a < b ? -1 : a > b;
-}
-
 static bool empirical_finish(void *settings, const struct shape *shape, const char **param, char error[256])
 {
 	struct empirical *empirical = settings;
@@ -86,7 +80,7 @@ static bool empirical_finish(void *settings, const struct shape *shape, const ch
 	}
 	double *sorted = memory_resize(NULL, n * sizeof(*sorted));
 	memcpy(sorted, samples->cells, n * sizeof(*sorted));
-	sort_stable(sorted, n, sizeof(*sorted), compare);
+	sort_stable(sorted, n, sizeof(*sorted), order_reals);
 	/* The smallest sample that is at least as large as 99.9 % of them. */
 	empirical->p999_ns = delay_of(sorted[(n * 999 + 999) / 1000 - 1] * 1e6);
 	free(sorted);

@@ -4,6 +4,7 @@
 
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 /* Like qsort, but equal elements keep their order. qsort leaves their order to the C library, on which no result may
  * depend. Takes O(n log n) time, and memory for a copy of the elements. */
@@ -17,6 +18,22 @@ void sort_stable_with(
 static inline int order_integers(const void *a, const void *b)
 {
 	return ORDER(*(const int64_t *)a, *(const int64_t *)b);
+}
+
+static inline int order_indices(const void *a, const void *b)
+{
+	return ORDER(*(const uint32_t *)a, *(const uint32_t *)b);
+}
+
+static inline int order_reals(const void *a, const void *b)
+{
+	return ORDER(*(const double *)a, *(const double *)b);
+}
+
+/* For an array of pointers to texts. */
+static inline int order_texts(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
 #endif

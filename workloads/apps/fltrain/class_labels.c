@@ -208,15 +208,10 @@ bool class_labels_find(
 	return !isnan(*class);
 }
 
-static int ascending(const void *left, const void *right)
-{
-	return ORDER(*(const double *)left, *(const double *)right);
-}
-
 const double *class_labels_sorted(const double *labels, uint32_t n, uint32_t *n_different, struct arena *arena)
 {
 	double *sorted = memcpy(arena_array(arena, double, n), labels, n * sizeof(*labels));
-	sort_stable(sorted, n, sizeof(*sorted), ascending);
+	sort_stable(sorted, n, sizeof(*sorted), order_reals);
 	*n_different = 0;
 	for (uint32_t i = 0; i < n; i++) {
 		if (i == 0 || sorted[i] != sorted[*n_different - 1]) {

@@ -49,12 +49,6 @@ void sampling_start(struct fltrain_shared *shared)
 	shared->stakes = (struct stakes){.n_validators = shared->n_trainers}; /* each client has the stake 1 */
 }
 
-static int ascending(const void *left, const void *right)
-{
-	const uint32_t a = *(const uint32_t *)left, b = *(const uint32_t *)right;
-	return (a > b) - (a < b);
-}
-
 /* Floyd's algorithm: each step admits one more client, which is taken if the drawn one is in the cohort already. */
 const uint32_t *cohort_draw(struct fltrain_shared *shared, uint32_t round)
 {
@@ -72,7 +66,7 @@ const uint32_t *cohort_draw(struct fltrain_shared *shared, uint32_t round)
 	for (uint32_t i = 0; i < shared->n_seats; i++) {
 		shared->is_drawn[cohort[i]] = false;
 	}
-	sort_stable(cohort, shared->n_seats, sizeof(*cohort), ascending);
+	sort_stable(cohort, shared->n_seats, sizeof(*cohort), order_indices);
 	return cohort;
 }
 
@@ -81,7 +75,7 @@ uint32_t seat_of(const struct fltrain_shared *shared, const struct version *vers
 	if (version->cohort == NULL) {
 		return trainer;
 	}
-	const uint32_t *at = bsearch(&trainer, version->cohort, shared->n_seats, sizeof(*at), ascending);
+	const uint32_t *at = bsearch(&trainer, version->cohort, shared->n_seats, sizeof(*at), order_indices);
 	return at == NULL ? NODE_NONE : (uint32_t)(at - version->cohort);
 }
 

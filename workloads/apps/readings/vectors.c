@@ -24,16 +24,6 @@ static double mean(const double *row, uint32_t n)
 	return sum / n;
 }
 
-static int by_value(const void *left, const void *right)
-{
-	return ORDER(*(const double *)left, *(const double *)right);
-}
-
-static int by_source(const void *left, const void *right)
-{
-	return ORDER(*(const uint32_t *)left, *(const uint32_t *)right);
-}
-
 struct joining {
 	const struct readings_data *from; /* with a row for each part */
 	struct readings_data *to;
@@ -53,7 +43,7 @@ static double stand_in(struct joining *joining, const struct reading_row *part)
 	if (n == 0 || joining->from->facts.n_classes == 0) {
 		return n == 0 ? 0 : median_in_place(sorted, n);
 	}
-	sort_stable(sorted, n, sizeof(*sorted), by_value);
+	sort_stable(sorted, n, sizeof(*sorted), order_reals);
 	uint32_t best = 0, n_most = 0;
 	for (uint32_t i = 0, n_same = 0; i < n; i++) {
 		n_same = i > 0 && sorted[i] == sorted[i - 1] ? n_same + 1 : 1;
@@ -83,7 +73,7 @@ static void list_reports(struct joining *joining)
 			}
 			truth += part->n_reports == 0 ? real_nan() : part->truth;
 		}
-		sort_stable(to->senders + first, joining->n_reports - first, sizeof(*to->senders), by_source);
+		sort_stable(to->senders + first, joining->n_reports - first, sizeof(*to->senders), order_indices);
 		to->rows[item] = (struct reading_row){.time_s = real_nan(),
 			.truth = truth / to->dims,
 			.first = first,
@@ -230,7 +220,8 @@ size_t vector_report_of(const struct feed *feed, const struct reading_row *row, 
 	const struct readings_data *data = feed->data;
 	const uint32_t n = feed->items.n_validators;
 	const uint32_t source = participant < n ? participant : feed->items.adversary->owners[participant - n];
-	const uint32_t *sender = bsearch(&source, data->senders + row->first, row->n_reports, sizeof(source), by_source);
+	const uint32_t *sender = bsearch(
+		&source, data->senders + row->first, row->n_reports, sizeof(source), order_indices);
 	return sender == NULL ? SIZE_MAX : (size_t)(sender - data->senders);
 }
 
