@@ -57,6 +57,24 @@ void json_whole(struct json *json, const char *name, int64_t value)
 	json_formatted(json, name, "%" PRId64, value);
 }
 
+void json_texts(struct json *json, const char *name, const char *const *texts, size_t n)
+{
+	json_begin(json, name, '[');
+	for (size_t i = 0; i < n; i++) {
+		json_text(json, NULL, texts[i]);
+	}
+	json_end(json, ']');
+}
+
+void json_reals(struct json *json, const char *name, const double *numbers, size_t n)
+{
+	json_begin(json, name, '[');
+	for (size_t i = 0; i < n; i++) {
+		json_number(json, NULL, numbers[i]);
+	}
+	json_end(json, ']');
+}
+
 void json_formatted(struct json *json, const char *name, const char *format, ...)
 {
 	va_list values;

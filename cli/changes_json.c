@@ -29,11 +29,7 @@ static void write_text_or_null(struct json *json, const char *name, const char *
 
 static void write_texts(struct json *json, const char *name, const struct diff_texts *texts)
 {
-	json_begin(json, name, '[');
-	for (size_t i = 0; i < texts->n; i++) {
-		json_text(json, NULL, texts->all[i]);
-	}
-	json_end(json, ']');
+	json_texts(json, name, (const char *const *)texts->all, texts->n);
 }
 
 static void write_causes(struct json *json, const struct diff *diff)

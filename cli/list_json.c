@@ -120,11 +120,7 @@ static void add_kpis(struct lister *lister)
 			const char *only[REGISTRIES_MAX];
 			size_t n = kpi_bringers(&kpis, i, only, REGISTRIES_MAX);
 			json_text(&lister->json, "unit", column.unit);
-			json_begin(&lister->json, "only_with", '[');
-			for (size_t k = 0; k < n; k++) {
-				json_text(&lister->json, NULL, only[k]);
-			}
-			json_end(&lister->json, ']');
+			json_texts(&lister->json, "only_with", only, n);
 			const char *better = column.more_is_better ? "more" : "less";
 			json_text(&lister->json, "better", kpis.kpis[i]->neither_is_better ? "neither" : better);
 			json_text(&lister->json, "covers", kpi_covers_name(kpis.kpis[i]->covers));
@@ -166,11 +162,7 @@ static void add_scenarios(struct lister *lister)
 		bool described = lister->n_wanted > 0 && (is_wanted(lister, "scenarios") || is_wanted(lister, names[i]));
 		struct shipped shipped = described ? shipped_describe(names[i], &arena) : (struct shipped){0};
 		if (begin_entry(lister, "scenarios", names[i], shipped.question)) {
-			json_begin(&lister->json, "protocols", '[');
-			for (size_t k = 0; k < shipped.n_protocols; k++) {
-				json_text(&lister->json, NULL, shipped.protocols[k]);
-			}
-			json_end(&lister->json, ']');
+			json_texts(&lister->json, "protocols", shipped.protocols, shipped.n_protocols);
 			json_number(&lister->json, "seconds", shipped.seconds);
 			json_end(&lister->json, '}');
 		}

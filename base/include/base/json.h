@@ -25,6 +25,9 @@ struct json_member {
 void json_members(struct json *json, const struct json_member *members);
 void json_text(struct json *json, const char *name, const char *value);
 void json_whole(struct json *json, const char *name, int64_t value);
+/* These write a whole list. */
+void json_texts(struct json *json, const char *name, const char *const *texts, size_t n);
+void json_reals(struct json *json, const char *name, const double *numbers, size_t n);
 /* A value whose text the caller chooses: a number with fixed digits, or JSON that is already written. */
 void json_formatted(struct json *json, const char *name, const char *format, ...) __attribute__((format(printf, 3, 4)));
 

@@ -109,11 +109,7 @@ static void write_trigger(struct json *question, const struct trigger *trigger)
 		json_number(question, NULL, trigger->features[i]);
 	}
 	json_end(question, ']');
-	json_begin(question, "values", '[');
-	for (uint32_t i = 0; i < trigger->n; i++) {
-		json_number(question, NULL, trigger->values[i]);
-	}
-	json_end(question, ']');
+	json_reals(question, "values", trigger->values, trigger->n);
 	json_number(question, "label", trigger->label);
 	json_end(question, '}');
 }
