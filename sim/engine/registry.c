@@ -44,6 +44,15 @@ bool is_plugin_name(const char *name)
 	return n > 0 && name[n] == '\0' && n < PLUGIN_NAME_MAX;
 }
 
+const struct plugin *registry_find(const struct registry *registry, const char *name)
+{
+	const struct plugin *const *at = registry->plugins;
+	while (*at != NULL && strcmp((*at)->name, name) != 0) {
+		at++;
+	}
+	return *at;
+}
+
 static bool has_valid_facts(const struct plugin *plugin, char why[PLUGIN_WHY])
 {
 	bool good = facts_check(plugin->facts, plugin->params, why);

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "engine/fault.h"
+#include "sim/registry.h"
 
 #include <assert.h>
 #include <string.h>
@@ -48,12 +49,9 @@ struct part *draw_part(struct drawing *drawing, const char *key, const struct pl
 
 struct part *draw_fault_named(struct drawing *drawing, const char *name)
 {
-	const struct plugin *const *kind = fault_registry.plugins;
-	while (*kind != NULL && strcmp((*kind)->name, name) != 0) {
-		kind++;
-	}
-	assert(*kind != NULL);
-	return draw_part(drawing, "faults", *kind);
+	const struct plugin *kind = registry_find(&fault_registry, name);
+	assert(kind != NULL);
+	return draw_part(drawing, "faults", kind);
 }
 
 void draw_fault_of(struct drawing *drawing, const struct plugin *kind)

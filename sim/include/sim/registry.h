@@ -24,6 +24,9 @@ const char *registry_first_missing(const struct needed *members);
 /* Does the name consist of lower-case letters, digits and hyphens, with fewer than PLUGIN_NAME_MAX characters? */
 bool is_plugin_name(const char *name);
 
+/* The plugin with exactly this name, or NULL. O(plugins). */
+const struct plugin *registry_find(const struct registry *registry, const char *name);
+
 /* Adds a plugin at the end of the registry. False if the plugin is invalid: `why` is a sentence for the user
  * that names `from`, the file that contains it. O(plugins). */
 bool registry_add(
