@@ -18,11 +18,6 @@
 /* Chains have long latencies, so it is also far behind if it has long lacked most of a log that is not tiny. */
 #define INSTANCES_MIN 10
 
-static bool is_judged(const struct lab *lab, uint32_t validator)
-{
-	return is_live_member(lab, validator) && !lab->world.nodes[validator].byzantine;
-}
-
 /* Under eventual consistency, a validator has any of the instances, which are numbered in the order of their creation. */
 static uint64_t n_executed(const struct lab *lab, uint32_t validator)
 {
@@ -37,7 +32,7 @@ static uint64_t n_executed(const struct lab *lab, uint32_t validator)
 static double far_lag_s(struct lab *lab, uint32_t validator, uint64_t last)
 {
 	const uint64_t reached = n_executed(lab, validator);
-	if (reached >= last || !is_judged(lab, validator)) {
+	if (reached >= last || !is_live_honest_member(lab, validator)) {
 		return 0;
 	}
 	const sim_time first_ns = watch_instance(lab, reached + 1)->committed_at;
@@ -54,7 +49,7 @@ void totality_note_far_behind(struct lab *lab)
 	}
 	uint64_t last = 0;
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
-		if (is_judged(lab, i) && n_executed(lab, i) > last) {
+		if (is_live_honest_member(lab, i) && n_executed(lab, i) > last) {
 			last = n_executed(lab, i);
 		}
 	}

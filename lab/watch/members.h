@@ -21,4 +21,9 @@ static inline bool is_live_member(const struct lab *lab, uint32_t validator)
 	return lab->world.nodes[validator].alive && (!lab->members || is_member(lab, validator));
 }
 
+static inline bool is_live_honest_member(const struct lab *lab, uint32_t validator)
+{
+	return is_live_member(lab, validator) && !lab->world.nodes[validator].byzantine;
+}
+
 #endif

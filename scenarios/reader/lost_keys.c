@@ -23,13 +23,6 @@ struct finder {
 	size_t n_trials, capacity;
 };
 
-/* The plugin's name, or the number that stands for a plugin; "": neither. */
-static const char *kind_of(const struct tree *value)
-{
-	const struct tree *kind = value != NULL && value->kind == TREE_MAP ? tree_get(value, "kind") : value;
-	return kind != NULL && kind->kind == TREE_SCALAR ? kind->text : "";
-}
-
 /* A list keeps its place in the text if only its entries are replaced. */
 static bool is_same_list(const struct tree *a, const struct tree *b)
 {
@@ -40,11 +33,12 @@ static bool is_same_list(const struct tree *a, const struct tree *b)
 /* A swept value of the stated kind that repeats the key shows that the other values omit it on purpose. */
 static bool is_repeated(const struct scenario_file *file, const char *upper, const char *name, const struct tree *value)
 {
-	const char *kind = kind_of(tree_at(file->root, upper));
+	const char *kind = tree_kind_text(tree_at(file->root, upper));
 	for (const struct sweep_key *key = file->sweep.keys; key < file->sweep.keys + file->sweep.n_keys; key++) {
 		for (size_t i = 0; i < key->n && strcmp(key->path, upper) == 0; i++) {
 			const struct tree *cell = key->cells[i].tree, *own = tree_get(cell, name);
-			if (own != NULL && strcmp(kind_of(cell), kind) == 0 && strcmp(kind_of(own), kind_of(value)) == 0) {
+			if (own != NULL && strcmp(tree_kind_text(cell), kind) == 0 &&
+				strcmp(tree_kind_text(own), tree_kind_text(value)) == 0) {
 				return true;
 			}
 		}
@@ -95,10 +89,10 @@ static void try_key(
 static bool may_lack(const struct tree *now, const char *key)
 {
 	struct quantity number;
-	if (*kind_of(now) == '\0') {
+	if (*tree_kind_text(now) == '\0') {
 		return true;
 	}
-	return quantity_split(kind_of(now), &number) == (strcmp(key, "kind") == 0);
+	return quantity_split(tree_kind_text(now), &number) == (strcmp(key, "kind") == 0);
 }
 
 /* Compares the stated value at the path `upper` with the one that the point has. */
@@ -107,7 +101,7 @@ static void compare(struct finder *finder, const char *upper, const struct tree 
 	if (now == NULL || stated == now || strlen(upper) >= PATH_BYTES / 2) {
 		return;
 	}
-	if (stated->kind == TREE_SCALAR && now->kind == TREE_MAP && *kind_of(now) == '\0') {
+	if (stated->kind == TREE_SCALAR && now->kind == TREE_MAP && *tree_kind_text(now) == '\0') {
 		try_key(finder, upper, "kind", stated, "");
 	}
 	const bool is_list = stated->kind == TREE_LIST;
@@ -126,7 +120,7 @@ static void compare(struct finder *finder, const char *upper, const struct tree 
 		if (own != NULL) {
 			compare(finder, path, stated->values[i], own);
 		} else if (*upper != '\0' && may_lack(now, key)) {
-			try_key(finder, upper, key, stated->values[i], kind_of(now));
+			try_key(finder, upper, key, stated->values[i], tree_kind_text(now));
 		}
 	}
 }
@@ -136,7 +130,7 @@ static const struct tree *only_of_kind(const struct tree *list, const char *kind
 {
 	const struct tree *found = NULL;
 	for (size_t i = 0; i < list->n && *kind != '\0'; i++) {
-		if (strcmp(kind_of(list->values[i]), kind) != 0) {
+		if (strcmp(tree_kind_text(list->values[i]), kind) != 0) {
 			continue;
 		}
 		if (found != NULL) {
@@ -155,7 +149,7 @@ static void compare_swept(struct finder *finder, const char *section, const stru
 		const char *path = lists->keys[i]->text;
 		const struct tree *list = lists->values[i];
 		if (list->kind == TREE_LIST && !is_same_list(list, tree_get(kept, path))) {
-			const struct tree *own = tree_at(now, path), *entry = only_of_kind(list, kind_of(own));
+			const struct tree *own = tree_at(now, path), *entry = only_of_kind(list, tree_kind_text(own));
 			if (entry != NULL) {
 				compare(finder, path, entry, own);
 			}

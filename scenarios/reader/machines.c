@@ -67,19 +67,13 @@ const struct tree *machines_with_kind(struct arena *arena, const struct tree *va
 	return value;
 }
 
-static const char *name_in(const struct tree *machine)
-{
-	const struct tree *kind = machine != NULL && machine->kind == TREE_MAP ? tree_get(machine, "kind") : machine;
-	return kind != NULL && kind->kind == TREE_SCALAR ? kind->text : "";
-}
-
 /* `count` is empty if the scenario leaves the number open. */
 static void add_group(struct text *label, const char *count, const struct tree *machine)
 {
 	text_add(label, label->n > 0 ? " + " : "");
 	text_add(label, count);
 	text_add(label, *count != '\0' ? " " : "");
-	text_add(label, name_in(machine));
+	text_add(label, tree_kind_text(machine));
 	text_add(label, strcmp(count, "1") != 0 ? "s" : "");
 }
 
@@ -87,13 +81,13 @@ const char *machines_label(struct arena *arena, const struct tree *value)
 {
 	struct text label = {0};
 	for (size_t i = 0, begin = 0; value->kind == TREE_LIST && i < value->n; i++) {
-		if (i + 1 == value->n || strcmp(name_in(value->values[i]), name_in(value->values[i + 1])) != 0) {
+		if (i + 1 == value->n || strcmp(tree_kind_text(value->values[i]), tree_kind_text(value->values[i + 1])) != 0) {
 			add_group(&label, PHRASE("%zu", i + 1 - begin), value->values[i]);
 			begin = i + 1;
 		}
 	}
 	if (tree_get(value, "first") != NULL) {
-		const char *count = name_in(tree_get(value, "count"));
+		const char *count = tree_kind_text(tree_get(value, "count"));
 		add_group(&label, strcmp(count, "auto") != 0 ? count : "", tree_get(value, "first"));
 		add_group(&label, "", tree_get(value, "others"));
 	}

@@ -53,6 +53,8 @@ void draw_chaos(struct writer *writer, sim_time from_ns);
 
 /* draw_leaderless.c: makes the schedule a scene for a protocol without leaders. */
 void draw_leaderless_scene(struct writer *writer);
+/* Adds a rule that delays the messages between two sets of validators. `kind`: NULL for all kinds of messages. */
+void draw_delay_rule(struct writer *writer, const char *kind, uint64_t from, uint64_t to);
 
 /* draw_graph.c: makes the schedule a scene for a graph of blocks. */
 void draw_graph_scene(struct writer *writer);

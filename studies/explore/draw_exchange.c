@@ -4,17 +4,6 @@
 
 #include <assert.h>
 
-static void delay_values(struct writer *writer, uint64_t from, uint64_t to)
-{
-	struct drawing *drawing = &writer->drawing;
-	draw_fault_named(drawing, "rule");
-	put_nodes(drawing, "from_nodes", from);
-	put_nodes(drawing, "to_nodes", to);
-	put_word(drawing, "action", "delay");
-	put_length(drawing, "delay", round_time((double)(drawing->delay_ns + 1) * (1U << draw_below(drawing, 6))));
-	put_moment(drawing, "until", drawing->span_ns);
-}
-
 /* At most n of the validators. */
 static uint64_t some_of(struct drawing *drawing, uint64_t validators, uint32_t n)
 {
@@ -55,7 +44,7 @@ void draw_exchange_scene(struct writer *writer)
 	pull(writer, low, -offset);
 	pull(writer, high, offset);
 	if (n_faulty > 0 && draw_coin(drawing)) {
-		delay_values(writer, some_of(drawing, high, n_faulty), low);
-		delay_values(writer, some_of(drawing, low, n_faulty), high);
+		draw_delay_rule(writer, NULL, some_of(drawing, high, n_faulty), low);
+		draw_delay_rule(writer, NULL, some_of(drawing, low, n_faulty), high);
 	}
 }

@@ -11,7 +11,7 @@ static const char *usual_kind(struct writer *writer)
 	return writer->frame->protocol->message_names[draw_bit(&writer->drawing, writer->frame->usual_kinds)];
 }
 
-static void slow_down(struct writer *writer, const char *kind, uint64_t from, uint64_t to)
+void draw_delay_rule(struct writer *writer, const char *kind, uint64_t from, uint64_t to)
 {
 	struct drawing *drawing = &writer->drawing;
 	draw_fault_named(drawing, "rule");
@@ -32,8 +32,8 @@ static void draw_camps(struct writer *writer)
 	uint64_t one = draw_some_nodes(drawing), other = draw_everyone(drawing) & ~one;
 	const char *kind = draw_coin(drawing) ? usual_kind(writer) : NULL;
 	if (other != 0) {
-		slow_down(writer, kind, one, other);
-		slow_down(writer, kind, other, one);
+		draw_delay_rule(writer, kind, one, other);
+		draw_delay_rule(writer, kind, other, one);
 	}
 }
 
