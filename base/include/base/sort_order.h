@@ -36,4 +36,19 @@ static inline int order_texts(const void *a, const void *b)
 	return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
+/* The number of elements of ascending[0..n) that are smaller than `value`. O(log n). */
+static inline size_t sorted_count_below(const double *ascending, size_t n, double value)
+{
+	size_t low = 0, high = n;
+	while (low < high) {
+		const size_t middle = low + (high - low) / 2;
+		if (ascending[middle] < value) {
+			low = middle + 1;
+		} else {
+			high = middle;
+		}
+	}
+	return low;
+}
+
 #endif

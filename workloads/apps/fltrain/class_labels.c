@@ -17,24 +17,10 @@ struct labels {
 	double numbers[LABELS_MAX];
 };
 
-static uint32_t count_below(const struct labels *labels, double number)
-{
-	uint32_t low = 0, high = labels->n;
-	while (low < high) {
-		const uint32_t middle = (low + high) / 2;
-		if (labels->numbers[middle] < number) {
-			low = middle + 1;
-		} else {
-			high = middle;
-		}
-	}
-	return low;
-}
-
 /* The position of a label; `n`: it does not occur. */
 static uint32_t position_of(const struct labels *labels, double number)
 {
-	const uint32_t at = count_below(labels, number);
+	const uint32_t at = (uint32_t)sorted_count_below(labels->numbers, labels->n, number);
 	return at < labels->n && labels->numbers[at] == number ? at : labels->n;
 }
 
@@ -42,7 +28,7 @@ static uint32_t position_of(const struct labels *labels, double number)
 static bool add_label(struct labels *labels, double number)
 {
 	assert(!isnan(number));
-	const uint32_t at = count_below(labels, number);
+	const uint32_t at = (uint32_t)sorted_count_below(labels->numbers, labels->n, number);
 	if (at < labels->n && labels->numbers[at] == number) {
 		return true;
 	}
