@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "base/spelling.h"
+#include "base/text_split.h"
 #include "sim/arena.h"
 
 #include <assert.h>
@@ -202,14 +203,7 @@ bool settings_have_fact(const struct point_settings *settings, size_t point, con
 {
 	char key[SETTING_KEY_BYTES];
 	snprintf(key, sizeof(key), "facts.%s", part);
-	for (const char *at = settings_get(settings, point, key); *at != '\0'; at += strspn(at, ", ")) {
-		const size_t length = strcspn(at, ",");
-		if (length == strlen(fact) && strncmp(at, fact, length) == 0) {
-			return true;
-		}
-		at += length;
-	}
-	return false;
+	return text_has_part(settings_get(settings, point, key), ",", fact);
 }
 
 bool key_is_in(const char *key, const char *group)

@@ -5,6 +5,7 @@
 #include "base/memory.h"
 #include "base/param_kind.h"
 #include "base/sort_order.h"
+#include "base/text_split.h"
 #include "lab/bottleneck.h"
 #include "sim/real.h"
 #include "studies/shared_batches.h"
@@ -88,20 +89,11 @@ struct fit_text fit_value_text(const struct param *param, double value)
 
 /* --- Rows --- */
 
-static size_t depth_of(const char *path)
-{
-	size_t n = 0;
-	for (; *path != '\0'; path++) {
-		n += *path == '.';
-	}
-	return n;
-}
-
 /* As in a sweep, a whole section comes before its keys, which it would otherwise replace. */
 static int compare_paths(const void *a, const void *b)
 {
 	const struct scenario_change *one = a, *other = b;
-	return ORDER(depth_of(one->path), depth_of(other->path));
+	return ORDER(text_count(one->path, '.'), text_count(other->path, '.'));
 }
 
 static const char *const length_keys[] = {"stop.items", "stop.time", "stop.arrivals"};
