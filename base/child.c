@@ -10,6 +10,7 @@
 #include <signal.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <sys/socket.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -63,4 +64,30 @@ bool child_ends_before(pid_t process, double deadline_s)
 		}
 		nanosleep(&(struct timespec){0, pause_ns}, NULL);
 	}
+}
+
+bool child_send(int socket, const void *bytes, size_t n_bytes)
+{
+	for (const char *at = bytes; n_bytes > 0;) {
+		ssize_t n = send(socket, at, n_bytes, MSG_NOSIGNAL);
+		if (n < 0 && errno != EINTR) {
+			return false;
+		}
+		at += n < 0 ? 0 : n;
+		n_bytes -= n < 0 ? 0 : (size_t)n;
+	}
+	return true;
+}
+
+bool child_receive(int socket, void *bytes, size_t n_bytes)
+{
+	for (char *at = bytes; n_bytes > 0;) {
+		ssize_t n = read(socket, at, n_bytes);
+		if (n == 0 || (n < 0 && errno != EINTR)) {
+			return false;
+		}
+		at += n < 0 ? 0 : n;
+		n_bytes -= n < 0 ? 0 : (size_t)n;
+	}
+	return true;
 }

@@ -307,19 +307,6 @@ static bool start_worker(struct ranks *ranks)
 	return ranks->worker != 0;
 }
 
-static bool read_whole(int fd, void *bytes, size_t n_bytes)
-{
-	for (char *at = bytes; n_bytes > 0;) {
-		ssize_t n = read(fd, at, n_bytes);
-		if (n == 0 || (n < 0 && errno != EINTR)) {
-			return false;
-		}
-		at += n < 0 ? 0 : n;
-		n_bytes -= n < 0 ? 0 : (size_t)n;
-	}
-	return true;
-}
-
 /* Makes a message for transport: header, content, and a terminating 0 that is not counted. */
 static unsigned char *wrap(enum dispatch_kind kind, const void *bytes, size_t n_bytes)
 {
@@ -362,12 +349,12 @@ static unsigned char *hear_worker(struct ranks *ranks, int wait_ms)
 		return NULL;
 	}
 	struct dispatch_header head;
-	if (!read_whole(ranks->messages, &head, sizeof(head))) {
+	if (!child_receive(ranks->messages, &head, sizeof(head))) {
 		return mourn(ranks);
 	}
 	unsigned char *message = memory_zeroed(sizeof(head) + head.n_bytes + 1, 1);
 	memcpy(message, &head, sizeof(head));
-	if (!read_whole(ranks->messages, message + sizeof(head), head.n_bytes)) {
+	if (!child_receive(ranks->messages, message + sizeof(head), head.n_bytes)) {
 		free(message);
 		return mourn(ranks);
 	}
@@ -384,14 +371,8 @@ static size_t length(const unsigned char *message)
 /* Sends a message to the worker. If the worker has died, the next call of hear_worker detects it. */
 static void tell_worker(const struct ranks *ranks, const unsigned char *message)
 {
-	size_t n_bytes = ranks->worker == 0 ? 0 : length(message);
-	while (n_bytes > 0) {
-		ssize_t n = send(ranks->messages, message, n_bytes, MSG_NOSIGNAL);
-		if (n < 0 && errno != EINTR) {
-			return;
-		}
-		message += n < 0 ? 0 : n;
-		n_bytes -= n < 0 ? 0 : (size_t)n;
+	if (ranks->worker != 0) {
+		child_send(ranks->messages, message, length(message));
 	}
 }
 

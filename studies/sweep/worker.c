@@ -1,6 +1,7 @@
 /* A worker executes the runs that it is assigned, on threads of its own, and sends their results. */
 #include "dispatch_messages.h"
 
+#include "base/child.h"
 #include "base/cleanup.h"
 #include "base/memory.h"
 #include "studies/crash.h"
@@ -31,43 +32,24 @@ _Noreturn static void exit_worker(void)
 	_exit(1); /* runs are under way in other threads */
 }
 
-static void send_all(int fd, const void *bytes, size_t n_bytes)
-{
-	for (const char *at = bytes; n_bytes > 0;) {
-		ssize_t n = send(fd, at, n_bytes, MSG_NOSIGNAL);
-		if (n < 0 && errno != EINTR) {
-			exit_worker();
-		}
-		at += n < 0 ? 0 : n;
-		n_bytes -= n < 0 ? 0 : (size_t)n;
-	}
-}
-
 static void send_message(int fd, enum dispatch_kind kind, const void *bytes, size_t n_bytes)
 {
 	struct dispatch_header head = {kind, n_bytes};
-	send_all(fd, &head, sizeof(head));
-	send_all(fd, bytes, n_bytes);
-}
-
-static void read_all(int fd, void *bytes, size_t n_bytes)
-{
-	for (char *at = bytes; n_bytes > 0;) {
-		ssize_t n = read(fd, at, n_bytes);
-		if (n == 0 || (n < 0 && errno != EINTR)) {
-			exit_worker();
-		}
-		at += n < 0 ? 0 : n;
-		n_bytes -= n < 0 ? 0 : (size_t)n;
+	if (!child_send(fd, &head, sizeof(head)) || !child_send(fd, bytes, n_bytes)) {
+		exit_worker();
 	}
 }
 
 /* The next message; the caller frees its bytes. */
 static char *receive_message(int fd, struct dispatch_header *head)
 {
-	read_all(fd, head, sizeof(*head));
+	if (!child_receive(fd, head, sizeof(*head))) {
+		exit_worker();
+	}
 	char *bytes = memory_zeroed(head->n_bytes + 1, 1);
-	read_all(fd, bytes, head->n_bytes);
+	if (!child_receive(fd, bytes, head->n_bytes)) {
+		exit_worker();
+	}
 	return bytes;
 }
 

@@ -29,4 +29,9 @@ pid_t child_start(const struct child_program *program);
  * deadline first. */
 bool child_ends_before(pid_t process, double deadline_s);
 
+/* These exchange exactly n_bytes over the socket between a parent and its child. False: the other side has closed it, or
+ * it has failed. */
+bool child_send(int socket, const void *bytes, size_t n_bytes);
+bool child_receive(int socket, void *bytes, size_t n_bytes);
+
 #endif
