@@ -78,11 +78,8 @@ static const struct param *with_defaults(struct reader *reader, const struct par
 			diagnostics_error(reader->diagnostics, value->place,
 				"defaults: `%s` cannot have this default: remove it, and set the key itself", param->name);
 		} else if (value) {
-			struct text text = {0};
-			tree_emit_flow(value, &text);
-			const char *fallback = value->kind == TREE_SCALAR ? value->text : arena_strdup(arena, text.bytes);
+			const char *fallback = value->kind == TREE_SCALAR ? value->text : tree_flow_text(arena, value);
 			param->fallback = tree_is_null(value) ? NULL : fallback;
-			text_free(&text);
 		}
 		const struct tree *rule = get_joined(map, param->name, '.', "auto");
 		struct param ruled = *param;

@@ -119,6 +119,15 @@ void tree_emit_flow(const struct tree *tree, struct text *out)
 	}
 }
 
+const char *tree_flow_text(struct arena *arena, const struct tree *tree)
+{
+	struct text text = {0};
+	tree_emit_flow(tree, &text);
+	const char *copy = arena_strdup(arena, text.bytes ? text.bytes : "");
+	text_free(&text);
+	return copy;
+}
+
 static bool all_scalars(const struct tree *tree)
 {
 	for (size_t i = 0; i < tree->n; i++) {

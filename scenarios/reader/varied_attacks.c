@@ -142,15 +142,6 @@ static void add_entry(struct text *list, const char *opening, const char *entry)
 	text_add(list, entry);
 }
 
-static const char *flow(struct rewriter *rewriter, const struct tree *tree)
-{
-	struct text text = {0};
-	tree_emit_flow(tree, &text);
-	const char *copy = arena_strdup(&rewriter->arena, text.bytes);
-	text_free(&text);
-	return copy;
-}
-
 /* The new form of the point's list of attacks. That of the root changes only in the entries that all points replace. */
 static const struct tree *new_list(struct rewriter *rewriter, const struct tree *old, size_t point)
 {
@@ -173,10 +164,10 @@ static const char *new_value(struct rewriter *rewriter, size_t k, size_t point, 
 	const struct attack_key key = attack_key_of(file->sweep.keys[k].path);
 	*path = note_phrase("%s", file->sweep.keys[k].path);
 	if (key.names == NAMES_LIST) {
-		return flow(rewriter, new_list(rewriter, old, point));
+		return tree_flow_text(&rewriter->arena, new_list(rewriter, old, point));
 	}
 	if (key.names == NAMES_ENTRY) {
-		return flow(rewriter, new_entry(rewriter, old, point, key.entry));
+		return tree_flow_text(&rewriter->arena, new_entry(rewriter, old, point, key.entry));
 	}
 	const size_t n_replaced = key.names == NAMES_PARAM ? count_replaced(rewriter, key.entry) : 0;
 	if (n_replaced > 0 && rewriter->variation->kind == VARIES_ADAPTIVE) {
@@ -188,9 +179,10 @@ static const char *new_value(struct rewriter *rewriter, size_t k, size_t point, 
 	if (n_replaced > 0 && n_replaced < file->n_points && strcmp(key.param, "kind") == 0) {
 		*path = note_phrase("attacks.%zu", key.entry);
 		const struct tree *stated = tree_at(rewriter->attacks, PHRASE("%zu", key.entry));
-		return flow(rewriter, new_entry(rewriter, with(rewriter, stated, "kind", old->text), point, key.entry));
+		return tree_flow_text(
+			&rewriter->arena, new_entry(rewriter, with(rewriter, stated, "kind", old->text), point, key.entry));
 	}
-	return flow(rewriter, old);
+	return tree_flow_text(&rewriter->arena, old);
 }
 
 /* Adds the lists of the keys `first` to `end`, which advance together, to their section, and extends the images by this
@@ -263,7 +255,7 @@ static void restate_section(struct rewriter *rewriter, const char *name, size_t 
 		const struct tree *range = tree_get(tree_get(file->root, name), file->sweep.keys[k].path);
 		if (range != NULL) {
 			add_entry(&section, "{", PHRASE("%s: ", file->sweep.keys[k].path));
-			text_add(&section, flow(rewriter, range));
+			text_add(&section, tree_flow_text(&rewriter->arena, range));
 		}
 	}
 	if (has_attack) {
@@ -290,7 +282,8 @@ static const char *restate(struct rewriter *rewriter)
 		rewriter->attacks = key.names == NAMES_LIST ? NULL : rewriter->attacks;
 	}
 	if (rewriter->attacks != NULL && n_whole < rewriter->attacks->n) {
-		variation_set(rewriter->variation, "attacks", flow(rewriter, new_list(rewriter, rewriter->attacks, 0)));
+		variation_set(
+			rewriter->variation, "attacks", tree_flow_text(&rewriter->arena, new_list(rewriter, rewriter->attacks, 0)));
 	}
 	memset(rewriter->variation->images, 0, file->n_points * sizeof(size_t));
 	restate_section(rewriter, "sweep", 0, n_crossed, n_listed);
