@@ -122,16 +122,6 @@ bool taking_unit_is_known(
 	return true;
 }
 
-bool column_unit_check(const char *name, const char *unit, char error[256])
-{
-	const struct heading heading = heading_read(name);
-	if (heading.unit != NULL && strcmp(heading.unit->name, unit) != 0) {
-		taking_refuse_unit(name, heading.unit->name, unit, error);
-		return false;
-	}
-	return true;
-}
-
 bool column_is_numeric(const struct csv_table *table, size_t column)
 {
 	return table->unreadable == NULL || table->unreadable[column] == NULL;
@@ -173,33 +163,6 @@ bool column_has_numbers(const struct csv_table *table, size_t column)
 		i++;
 	}
 	return i < table->n_rows;
-}
-
-bool column_numbers_check(const struct csv_table *table, size_t column, const char *unit, char error[256])
-{
-	assert(column < table->n_columns);
-	if (!column_is_numeric(table, column)) {
-		snprintf(error, 256, "has an error in %.220s", table->unreadable[column]);
-		return false;
-	}
-	return column_unit_check(table->column_names[column], unit, error);
-}
-
-bool column_find(const struct csv_table *table, const char *name, const char *unit, size_t *column, char error[256])
-{
-	size_t n = 0;
-	for (size_t i = table->n_columns; i-- > 0;) {
-		const struct heading heading = heading_read(table->column_names[i]);
-		if (heading_matches(&heading, name) == HEADING_EQUALS) {
-			*column = i;
-			n++;
-		}
-	}
-	if (n != 1) {
-		snprintf(
-			error, 256, n == 0 ? "has no column `%s`" : "has several columns called `%s`: rename all but one", name);
-	}
-	return n == 1 && column_numbers_check(table, *column, unit, error);
 }
 
 /* --- Finding --- */

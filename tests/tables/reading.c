@@ -144,13 +144,12 @@ static void put_column(struct reader *reader, const struct csv_table *table, siz
 	const struct column_profile profile = column_profile(table, i, &(struct name_list){0});
 	const char *unreadable = table->unreadable[i];
 	char error[256];
-	size_t found = 0;
 	fprintf(reader->columns, "`%s` `%s` `%s`: %s in %s (%s), marks %c %s, ", column.written, column.name, column.stem,
 		table_type_names[column.type], name_of(column_sure_unit(table, i)), column.unit_text,
 		column.marks.decimal == '\0' ? '-' : column.marks.decimal, or_none(column.marks.thousands));
 	PUT(reader->columns, "flags", column.unit_origin, column.gives_units, column.row_units, column.literal,
 		column.doubt != NULL, unreadable != NULL, column_blurs_names(table, i, error),
-		column_is_label(table, i, &profile), column_find(table, column.stem, "ms", &found, error));
+		column_is_label(table, i, &profile));
 	PUT(reader->cells, "profile", profile.content, (double)profile.n_values, profile.whole, profile.counts, profile.low,
 		profile.high, profile.centre, profile.spread, column_sentinel(table, i, &profile));
 	put_notes(reader, column.doubt);

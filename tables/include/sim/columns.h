@@ -3,7 +3,7 @@
  * Letter case, blanks, underscores and units in a heading do not matter: `Length (cm)`, `length_cm` and `lengthCm` are all
  * the length. A heading without a unit stands for the expected unit.
  *
- * The easiest way is the member `columns` of a PARAM_TABLE (sim/param.h). The plugin then gets a table with these columns
+ * A plugin lists them in the member `columns` of a PARAM_TABLE (sim/param.h). It then gets a table with these columns
  * alone, in this order and in these units:
  *
  *     "length (cm)|width (cm)|height (cm)|weight (kg)"
@@ -22,27 +22,13 @@
  *     *                      alone: the file's own columns, in which values may be missing
  *     @validator             not in the table: the rows are sorted by this column if there is one
  *
- * If all columns may have `any` name, the file needs no header.
- *
- * The functions below are for plugins that read the file's own columns. They convert nothing. */
+ * If all columns may have `any` name, the file needs no header. */
 #ifndef SIM_COLUMNS_H
 #define SIM_COLUMNS_H
 
 #include "sim/param.h"
 
 #pragma GCC visibility push(default)
-
-/* Does the column's name state `unit` ("ms", "cm", "kg"), or no unit? False, with a sentence that names both
- * units, if it states another one. */
-bool column_unit_check(const char *name, const char *unit, char error[256]);
-
-/* Can the column be read as numbers in `unit`? False, with a sentence about the unit in its name, or about
- * its first cell that is not a number and the cell's line. */
-bool column_numbers_check(const struct csv_table *table, size_t column, const char *unit, char error[256]);
-
-/* Finds the column called `name`. False, with a sentence, if there is no such column, if there are several, or if it
- * cannot be read as `unit`. */
-bool column_find(const struct csv_table *table, const char *name, const char *unit, size_t *column, char error[256]);
 
 /* Does the heading name one of the `columns` of a struct param? */
 bool column_is_wanted(const char *heading, const char *columns);

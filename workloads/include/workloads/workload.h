@@ -41,7 +41,7 @@ struct workload_common {
 	double memory_bytes; /* a rough estimate of the application's memory, by its `finish`; 0: little */
 	int failover;        /* enum failover */
 	/* The scenario leaves these keys to synod, so a run names them if they discard honest work. */
-	bool auto_deadline, auto_patience, auto_staleness;
+	bool auto_deadline;
 	int64_t min_reports; /* an item that closes with fewer predictions has no value */
 	/* For items with their own times in place of `arrivals`: their mean distance, and the last one's time. Otherwise 0. */
 	double own_gap_s, own_span_s;
