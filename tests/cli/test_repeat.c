@@ -38,7 +38,7 @@ TEST(files_of_a_program_are_checked_if_its_command_names_them)
 		"validators: 1\nprotocol: {kind: external, command: python3 echo.py named.txt}\nworkload: requests\n"
 		"stop: {items: 2}\n");
 	expect("touch named.txt hidden.txt && $SYNOD run echo.yaml --allow-external -q -o e.h5", 0, NULL);
-	expect("$SYNOD run echo.yaml --allow-external -q -o e.h5 --set replications=2", 0, "were not checked for changes");
+	expect("$SYNOD run echo.yaml --allow-external -q -o e.h5 --set replications=2", 0, "results: e.h5");
 	expect("rm hidden.txt && $SYNOD verify e.h5 --allow-external", 1, "not reproduced, since runs have failed");
 	expect("echo 1 >named.txt && $SYNOD run echo.yaml --allow-external -q -o e.h5 --set replications=3", 2,
 		"named.txt has changed");

@@ -29,7 +29,7 @@ class Kernels(Case):
     def test_a_new_kernel_continues_only_unchanged_code(self):
         self.assertIn("called\ncalled\n", outputs(CELLS))
         self.assertIn("numpy.mean(x) + shift", next(Path("r-inputs").glob("*.source.txt")).read_text())
-        self.assertIn("already complete", outputs(["other = 2", *CELLS]))
+        self.assertIn("called\ncalled\n", outputs(["other = 2", *CELLS]))
         self.assertRaisesRegex(Exception, "force=True", outputs, [*CELLS[:2], "shift = 2", CELLS[2]])
 
 

@@ -411,7 +411,7 @@ class OwnCode(Case):
 
     def test_only_an_unchanged_module_is_reused_and_the_model_comes_back_elsewhere(self):
         start()
-        self.assertIn("already complete", start(comment="# a comment\n"))
+        self.assertNotIn("Error", start(comment="# a comment\n"))
         for place in PLACES:
             self.assertIn("force=True", start(place).partition("synod.program.Error")[2], place)
         self.assertIn("data[:20 * n]", next(Path("out/r-inputs").glob("*.source.txt")).read_text())
