@@ -24,7 +24,7 @@ struct option_spec {
 /* For commands whose output may have the name of an existing file (results/output.h). */
 #define FORCE_OPTION \
 	{ \
-		"--force", NULL, NULL, "overwrite an existing output file even if it is a different type of file" \
+		"--force", NULL, NULL, "overwrite an existing output file even if synod did not write it" \
 	}
 
 #define OPTION_VALUES_MAX 256

@@ -147,6 +147,7 @@ static int rank(struct worst *worst)
 	char *gnuplot_data = data_folder("gnuplot");
 	worst->request.file = worst->file;
 	worst->request.gnuplot_data = gnuplot_data;
+	worst->request.force = worst->options->force;
 	worst->progress = progress_create(worst->file, worst->options->quiet);
 	const struct ranking_request *request = &worst->request;
 	char settings[2000];

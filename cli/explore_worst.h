@@ -18,7 +18,7 @@ struct worst_options {
 	const struct option_values *without; /* attacks that the search leaves out */
 	uint64_t n_runs, seed;
 	unsigned n_threads;
-	bool quiet;
+	bool quiet, force;
 	struct shared_search *shared;
 };
 

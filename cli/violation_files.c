@@ -255,9 +255,10 @@ int violation_write(const struct explore_violation *violation, const struct scen
 	const struct {
 		const char *ending, *begins, *what;
 		void (*write)(const struct explore_violation *violation, const struct shown *shown, FILE *out);
+		const char *mark;
 	} files[] = {
 		{"yaml", "# Found by synod explore", again, write_story},
-		{"txt", "# ", "its trace", write_trace},
+		{"txt", "# ", "its trace", write_trace, TRACE_TEXT_HEADINGS},
 		{"html", "<!DOCTYPE html><!-- synod trace -->", "a page that shows the graphs and plays the run", write_page},
 	};
 	struct shown shown = show_again(violation, file);
@@ -267,7 +268,8 @@ int violation_write(const struct explore_violation *violation, const struct scen
 	for (size_t i = 0; i < (has_graph ? 3 : 2) && status == EXIT_DONE; i++) {
 		struct results_error error;
 		struct output output;
-		struct output_kind kind = {.endings = files[i].ending, .begins = files[i].begins, .force = force};
+		struct output_kind kind = {
+			.endings = files[i].ending, .begins = files[i].begins, .marks = {files[i].mark}, .force = force};
 		kind.inputs = scenario_paths(file, &kind.n_inputs);
 		snprintf(path, sizeof(path), "%s/%s.%s", folder, violation->name, files[i].ending);
 		if (output_open(&output, path, &kind, &error)) {
@@ -297,7 +299,7 @@ static bool copy_file(const char *from, const char *to)
 	char bytes[1 << 16];
 	struct results_error error;
 	struct output output;
-	if (!output_open(&output, to, &(struct output_kind){.begins = ""}, &error)) {
+	if (!output_open(&output, to, &(struct output_kind){.begins = "", .always_new = true}, &error)) {
 		complain("%s", error.text);
 		return false;
 	}

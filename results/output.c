@@ -5,7 +5,6 @@
 #include "base/memory.h"
 #include "base/text_ends.h"
 #include "h5_errors.h"
-#include "seal.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -93,41 +92,36 @@ static void read_start(const char *path, struct start *start)
 	start->bytes[start->n] = '\0';
 }
 
-/* Also accepts an empty file and one that ends within `begins`. */
-static bool is_of_kind(const struct start *start, const char *begins)
-{
-	return memcmp(start->bytes, begins, start->n < strlen(begins) ? start->n : strlen(begins)) == 0;
-}
-
-/* Is it a scenario, a result or an archive? No command can make these again. */
-static bool is_precious(const char *path, const struct start *start)
-{
-	static const char *const begins[] = {SEAL_MAGIC, SEAL_HDF5, "PK\3\4", "protocol:"};
-	bool is = is_one_of(path_ending(path), "yaml yml") || strstr(start->bytes, "\nprotocol:") != NULL ||
-		strstr(start->bytes, "\"protocol\":") != NULL;
-	for (size_t i = 0; i < sizeof(begins) / sizeof(*begins); i++) {
-		is = is || strncmp(start->bytes, begins[i], strlen(begins[i])) == 0;
-	}
-	return is;
-}
-
-/* *foreign: the file may be replaced, but is not of this kind. */
-static bool may_replace(const char *path, const struct output_kind *kind, bool *foreign)
+bool output_has_mark(const char *path, const char *mark)
 {
 	struct start start;
 	read_start(path, &start);
-	*foreign = !is_of_kind(&start, kind->begins);
-	if (!*foreign) {
-		return !misleads(path, kind) || !is_precious(path, &start); /* a scenario begins like a trace */
+	const size_t n = strlen(mark);
+	for (size_t at = 0; at + n <= start.n; at++) {
+		if (memcmp(start.bytes + at, mark, n) == 0) {
+			return true;
+		}
 	}
-	return is_one_of(path_ending(path), kind->endings) && !kind->beside && !is_precious(path, &start);
+	return false;
 }
 
-static bool may_write(const char *path, const struct output_kind *kind, bool *foreign, struct results_error *error)
+static bool is_earlier_output(const char *path, const struct output_kind *kind)
+{
+	struct start start;
+	read_start(path, &start);
+	if (kind->is_foreign || !text_begins(start.bytes, kind->begins)) {
+		return false;
+	}
+	if (kind->marks[0] == NULL) {
+		return true;
+	}
+	return output_has_mark(path, kind->marks[0]) || (kind->marks[1] != NULL && output_has_mark(path, kind->marks[1]));
+}
+
+static bool may_write(const char *path, const struct output_kind *kind, struct results_error *error)
 {
 	struct stat status, input;
 	*error = (struct results_error){0};
-	*foreign = false;
 	bool exists = stat(path, &status) == 0 && !is_direct(&status);
 	for (size_t i = 0; i < kind->n_inputs && exists; i++) {
 		if (stat(kind->inputs[i], &input) == 0 && same_file(&status, &input)) {
@@ -140,29 +134,22 @@ static bool may_write(const char *path, const struct output_kind *kind, bool *fo
 	if (exists && kind->always_new && !kind->force) {
 		return refuse(error, path, "the file exists: name another one, or replace it with --force");
 	}
-	return !exists || !S_ISREG(status.st_mode) || kind->force || kind->begins == NULL ||
-		may_replace(path, kind, foreign) ||
-		refuse(
-			error, path, "this file exists and has a different format: name another file, or replace it with --force");
-}
-
-void output_note_replaced(const char *path)
-{
-	fprintf(stderr, "synod: note: %s is replaced, although synod did not write it\n", path);
+	if (!exists || !S_ISREG(status.st_mode) || status.st_size == 0 || kind->force || kind->begins == NULL) {
+		return true;
+	}
+	return is_earlier_output(path, kind) ||
+		refuse(error, path,
+			"the file exists and is not recognised as an earlier output: name another file, or replace it with --force");
 }
 
 bool output_check(const char *path, const struct output_kind *kind, struct results_error *error)
 {
-	bool foreign;
-	if (!may_write(path, kind, &foreign, error)) {
+	if (!may_write(path, kind, error)) {
 		return false;
 	}
 	if (misleads(path, kind)) {
 		fprintf(stderr, "synod: note: %s gets the format .%.*s, although its extension is another\n", path,
 			(int)strcspn(kind->endings, " "), kind->endings);
-	}
-	if (foreign) {
-		output_note_replaced(path);
 	}
 	return true;
 }
@@ -279,8 +266,7 @@ bool output_close(struct output *output, bool keep, struct results_error *error)
 
 bool output_move(const char *from, const char *path, const struct output_kind *kind, struct results_error *error)
 {
-	bool foreign;
-	char *target = may_write(path, kind, &foreign, error) ? target_of(path, error) : NULL;
+	char *target = may_write(path, kind, error) ? target_of(path, error) : NULL;
 	bool moved = target != NULL && give_name(from, target, error);
 	free(target);
 	return moved;

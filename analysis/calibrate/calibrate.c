@@ -660,6 +660,9 @@ static void fill_silent_pairs(struct calibration *it, FILE *out)
 	}
 }
 
+/* Without this comment, the matrix would look like one that the user has measured. */
+#define MATRIX_BEGINS "# Estimated by `synod calibrate`\n"
+
 static bool write_matrix(
 	const struct calibration *it, const char *matrix, bool force, FILE *out, struct results_error *error)
 {
@@ -669,10 +672,11 @@ static bool write_matrix(
 		return true;
 	}
 	const struct output_kind kind = {
-		.endings = "csv txt", .begins = "round_trip_ms,", .inputs = &it->log->path, .n_inputs = 1, .force = force};
+		.endings = "csv txt", .begins = MATRIX_BEGINS, .inputs = &it->log->path, .n_inputs = 1, .force = force};
 	struct output output;
 	bool good = output_open(&output, matrix, &kind, error);
 	if (good) {
+		fputs(MATRIX_BEGINS, output.file);
 		print_matrix(it, "", output.file);
 	}
 	return output_close(&output, good, error) && good;

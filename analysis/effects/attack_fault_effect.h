@@ -7,7 +7,7 @@
 #include "scenarios/scenario.h"
 
 #define EFFECT_SETTINGS_MAX 3
-#define EFFECT_ITEMS_BEGIN "replication,item,validator,"
+#define EFFECT_ITEMS_BEGIN "replication,item,validator,latency_with_s,latency_without_s,"
 
 struct effect_request {
 	const char *title; /* the scenario's name */

@@ -5,6 +5,10 @@
 
 #include "analysis/figures.h"
 
+/* Returns true if the existing file NAME.SUFFIX in the request's folder belongs to an earlier figure, even if it has been edited
+ * or drawn again by gnuplot. */
+bool figure_is_own(const struct figures_request *request, const char *name, const char *suffix);
+
 /* Call it before the file at the path `replacement` replaces NAME.SUFFIX in the request's folder. Unless both are equal or `plot`
  * has written the old contents, it saves a copy NAME.SUFFIX.1, or with the next free number, and names it in a note.
  * False: the copy cannot be made. */

@@ -9,8 +9,8 @@
 
 /* ".svg", ".png" and ".pdf", in the order of the bits of enum figure_format. */
 extern const char *const figure_suffixes[3];
-/* The rules for a file of a figure with this extension. */
-struct output_kind figure_kind_of(const struct figures_request *request, const char *suffix);
+/* The rules for the file NAME.SUFFIX of a figure. */
+struct output_kind figure_kind_of(const struct figures_request *request, const char *name, const char *suffix);
 /* Opens DIRECTORY/NAME.SUFFIX for writing. */
 bool figure_file(struct output *file, const struct figures_request *request, const char *name, const char *suffix,
 	struct results_error *error);

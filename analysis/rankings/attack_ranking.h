@@ -18,6 +18,7 @@ struct ranking_request {
 	unsigned n_threads;
 	const char *folder;       /* for scenarios and results; it has the files that the scenario reads */
 	bool keeps_files;         /* also write the worst scenarios, and draw their damage */
+	bool force;               /* also replace files in the folder that no earlier search has written */
 	const char *gnuplot_data; /* NULL: no figure */
 	void (*progress)(void *context, uint64_t n_done, uint64_t n_runs);
 	void (*searched)(void *context); /* the last progress has been reported */

@@ -48,7 +48,7 @@ static void begin(void *context, const struct trace_run *run)
 		}
 	}
 	fputs(any ? "\n" : "", text->out);
-	fprintf(text->out, "#%13s  %-5s %5s  %s\n", "time (ms)", "node", trace_view_word(run->protocol), "what");
+	fprintf(text->out, TRACE_TEXT_HEADINGS " %5s  what\n", trace_view_word(run->protocol));
 }
 
 static void print_instance(const struct trace_text *text, const struct trace_event *event)

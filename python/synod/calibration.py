@@ -1,6 +1,7 @@
 """Compares a scenario with measured rows, and fits it to them."""
 from __future__ import annotations
 
+import hashlib
 import json
 import os
 import shutil
@@ -10,8 +11,12 @@ from typing import Any
 
 from .figure import Figure
 from .frames import is_frame, settings_text
-from .program import SEED_IN_SET, options, refuse_sklearn_keywords, scratch_name, several, shows_progress, start
+from .program import SEED_IN_SET, Error, options, refuse_sklearn_keywords, scratch_name, several, shows_progress, start
 from .scenario import Scenario, Writer, arguments
+
+
+def digest_of(content: bytes) -> str:
+    return hashlib.blake2b(content, digest_size=16).hexdigest()
 
 
 class DrawnFigure(Figure):
@@ -22,12 +27,22 @@ class DrawnFigure(Figure):
         self.svg, self._script, self._numbers = (drawn.with_suffix(ending).read_text(encoding="utf-8")
                                                  for ending in (".svg", ".gp", ".dat"))
 
-    def save(self, path: str | os.PathLike[str]) -> None:
-        """Writes the figure as PDF, PNG or SVG, by the ending of `path`."""
+    def save(self, path: str | os.PathLike[str], *, force: bool = False) -> None:
+        """Writes the figure as PDF, PNG or SVG, by the ending of `path`. Only `force` replaces a user's own file."""
         ending = Path(path).suffix.lower()
         if ending not in (".svg", ".png", ".pdf"):
             raise ValueError(f"the name of a figure must end with .svg, .png or .pdf, but is {os.fspath(path)!r}")
-        shutil.copyfile(self._drawn.with_suffix(ending), path)
+        target, image = Path(path), self._drawn.with_suffix(ending).read_bytes()
+        written = target.with_name(".synod-plot")  # the program lists the digests of its figures there too
+        known = written.read_text().split() if written.exists() else []
+        old = target.read_bytes() if target.is_file() else b""
+        if old not in (b"", image) and digest_of(old) not in known and not force:
+            raise Error(f"cannot write {target}: the file exists and is not recognised as an earlier output: name "
+                        "another file, or replace it with force=True")
+        target.write_bytes(image)
+        if digest_of(image) not in known:
+            with written.open("a") as digests:
+                print(digest_of(image), file=digests)
 
 
 class Calibration:

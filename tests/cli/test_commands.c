@@ -246,7 +246,7 @@ TEST(survives_numerical_errors)
 		"`1,250` is ambiguous: write 1250 or 1.250");
 }
 
-/* No command writes over its inputs or over files of another kind and extension. */
+/* No command writes over its inputs or over files of another kind. */
 TEST(keeps_what_it_did_not_make)
 {
 	static const struct {
@@ -261,17 +261,18 @@ TEST(keeps_what_it_did_not_make)
 		{"merge kept.h5 -o kept.h5 --force", "the same command reads this file"},
 		{"merge kept.h5 -o merged.json", "use .h5"},
 		{"report kept.h5 -o kept.h5 --force", "the same command reads this file"},
-		{"report kept.h5 -o small.yaml", "a different format"},
-		{"calibrate log.csv --matrix notes", "a different format"},
-		{"report kept.h5 -o notes", "a different format: name another file, or replace it with --force"},
+		{"report kept.h5 -o small.yaml", "not recognised as an earlier output"},
+		{"calibrate log.csv --matrix notes", "not recognised as an earlier output"},
+		{"report kept.h5 -o notes",
+			"not recognised as an earlier output: name another file, or replace it with --force"},
 		{"trace small.yaml -o small.yaml -f csv --force", "the same command reads this file"},
 		{"trace small.yaml --set network.latency='{kind: empirical, file: notes.csv}' -o link.csv --force",
 			"reads this"},
 		{"trace small.yaml -o -v", "looks like an option"},
-		{"trace small.yaml -o notes.svg", "notes.dat: this file exists and has a different format"},
-		{"plot kept.h5 -o notes.pdf", "notes.dat: this file exists and has a different format"},
+		{"trace small.yaml -o notes.svg", "notes.dat: the file exists and is not recognised"},
+		{"plot kept.h5 -o notes.pdf", "notes.dat: the file exists and is not recognised"},
 		{"effect small.yaml --set 'faults=[{kind: loss, probability: 0}]' --without faults.0 --items notes",
-			"a different format"},
+			"not recognised as an earlier output"},
 		{"calibrate log.csv --matrix log.csv --force", "the same command reads this file"},
 	};
 	write_file("notes", "mine\n");

@@ -13,7 +13,7 @@ TEST(each_edit_survives_each_way_to_plot_again)
 {
 	static const char *const ways[] = {PLOT "--kind line --format svg,png,pdf -o f",
 		PLOT "--format svg,png,pdf -o f --force",
-		"for end in svg png pdf; do " PLOT "--kind box -o f/line.$end || exit; done"};
+		"for end in svg png pdf; do " PLOT "--kind box -o f/line.$end --force || exit; done"};
 	run_sweep();
 	expect(PLOT "--kind line --format svg,png,pdf -o f", 0, NULL);
 	for (size_t i = 0; i < sizeof(ways) / sizeof(*ways); i++) {
@@ -47,8 +47,8 @@ TEST(a_folder_without_the_list_gets_copies_only_of_files_that_change)
 TEST(a_copy_replaces_nothing)
 {
 	run_sweep();
-	expect(PLOT "--kind line -o f/a.svg && mkdir f/a.gp.1 && echo old >f/a.gp.2 && echo '# mine' >f/a.gp && " PLOT
-				"--kind line -o f/a.svg && cat f/a.gp.2 f/a.gp.3",
+	expect(PLOT "--kind line -o f/a.svg && mkdir f/a.gp.1 && echo old >f/a.gp.2 && echo '# mine' >>f/a.gp && " PLOT
+				"--kind line -o f/a.svg && tail -qn 1 f/a.gp.2 f/a.gp.3",
 		0, "old\n# mine\n");
 }
 ALL_TESTS_WITH(make_folder, remove_folder);

@@ -23,11 +23,12 @@ TEST(an_unusual_extension_gets_a_note)
 	expect("$SYNOD plot r.h5 --kind box -o out.pdf -f svg && ls out.pdf/*.svg", 0, "out.pdf is taken for a folder");
 }
 
-TEST(a_file_with_the_extension_of_the_output_is_replaced)
+TEST(a_file_with_the_extension_of_the_output_needs_force)
 {
-	expect("echo old >t.txt && $SYNOD trace s.yaml -o t.txt && grep -q raft t.txt", 0, "note: t.txt is replaced");
-	expect("$SYNOD trace s.yaml -o t.txt 2>said && test ! -s said", 0, NULL);
-	expect("echo '<?xml ' >f.svg && $SYNOD trace s.yaml -o f.svg && grep -q Gnuplot f.svg", 0, "saved as f.svg.1");
+	expect("echo old >t.txt && $SYNOD trace s.yaml -o t.txt", 2, "replace it with --force");
+	expect("$SYNOD trace s.yaml -o t.txt --force && $SYNOD trace s.yaml -o t.txt 2>said && test ! -s said", 0, NULL);
+	expect(
+		"echo '<?xml ' >f.svg && $SYNOD trace s.yaml -o f.svg --force && grep -q Gnuplot f.svg", 0, "saved as f.svg.1");
 	/* Scenarios, results and archives stay, under any name. */
 	write_file("s.json", "{\"validators\": 3, \"protocol\": \"raft\", \"workload\": \"requests\"}");
 	expect("$SYNOD trace s.yaml -o s.json", 2, "replace it with --force");

@@ -62,13 +62,6 @@ TEST(choices_narrow_a_page)
 		0, "0 of 0 events");
 }
 
-TEST(a_foreign_page_is_replaced_with_a_note)
-{
-	expect("$SYNOD trace trace-view-change.yaml -o v.html && $SYNOD trace trace-view-change.yaml -o v.html", 0, NULL);
-	expect("echo '<!DOCTYPE html><p>mine' >mine.html; $SYNOD trace trace-view-change.yaml -o mine.html", 0,
-		"mine.html is replaced, although synod did not write it");
-}
-
 /* On a phone and on a desk, with the keyboard alone; the browser reports nothing. */
 TEST(a_page_can_be_used)
 {

@@ -26,6 +26,12 @@ class Calibration(Case):
         self.assertEqual(found.plot().data["measured"].count(), 2)
         found.plot().save("fit.pdf")
         self.assertEqual(Path("fit.pdf").read_bytes()[:4], b"%PDF")
+        Path("mine.pdf").write_text("%PDF mine")
+        self.assertRaisesRegex(synod.Error, "force=True", found.plot().save, "mine.pdf")
+        self.assertEqual(Path("mine.pdf").read_text(), "%PDF mine")
+        found.plot().save("mine.pdf", force=True)
+        synod.calibrate(SMALL, frame[:2], names={"servers": "validators"}).plot().save("mine.pdf")
+        self.assertNotEqual(Path("mine.pdf").read_bytes(), Path("fit.pdf").read_bytes())
 
     def test_messages_name_the_frame_and_the_keywords(self):
         frame = pandas.DataFrame({"validators": [4], "site": ["north"], "latency_mean_s": [.1]})

@@ -37,7 +37,7 @@ bool message_log_read(struct table_input *input, const char *clients, struct mes
 
 /* Prints the sections `network` and `node` of a scenario. Comments contain the 95 % interval of each value, and differences
  * between the log and the model. If pairs of nodes have different delays, writes their matrix to the file `matrix`, or to a
- * comment if it is NULL. With `force`, the matrix replaces a file of another kind. Returns the program's exit status, and fills `error`
+ * comment if it is NULL. With `force`, the matrix replaces any existing file. Returns the program's exit status, and fills `error`
  * unless it is 0. docs/topics/calibrate.md describes the method. */
 int calibrate_print(const struct message_log *log, const char *matrix, bool force, FILE *out, char error[512]);
 

@@ -178,6 +178,8 @@ struct trace_text {
 	struct trace_run run; /* the sink's own */
 };
 struct trace_sink trace_text_sink(struct trace_text *text);
+/* The first headings of the columns, by which an existing file is recognised as such a trace. */
+#define TRACE_TEXT_HEADINGS "#    time (ms)  node "
 /* Prints the last column of an event's line. */
 void trace_print_details(const struct trace_text *text, const struct trace_event *event);
 

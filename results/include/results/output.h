@@ -1,8 +1,8 @@
 /* Files that commands write. Every command opens its outputs here, so that the same rules hold for all.
  *
  * - A file that the same command reads is never an output.
- * - An existing file is replaced if it is of the same kind. With a note, it is also replaced if it has the output's
- *   extension and is no scenario, result or archive. All others need --force.
+ * - An existing file is replaced only if it is empty, or is recognised as an earlier output of the same kind. All others need
+ *   --force. Having the same format is not enough, since users write pages, tables and images too.
  * - A known extension of another format gets a note. A result is never called .csv or .json.
  * - A second writer of the same file is refused.
  * - The old file stays whole until the new one is complete. Links keep pointing to it, and devices and pipes are
@@ -15,12 +15,14 @@
 struct output_kind {
 	const char *endings; /* the extensions that fit, separated by blanks, the usual one first; NULL: any */
 	const char *begins;  /* the first characters of every file of this kind, at most 64; NULL: the caller checks them */
+	/* If a user's file may begin in the same way, an earlier output must also contain one of these texts. */
+	const char *marks[2];
 	/* Files that the command reads. */
 	const char *const *inputs;
 	size_t n_inputs;
-	bool force;      /* replace an existing file of another kind */
+	bool force;      /* replace any existing file */
 	bool always_new; /* replace no file of the same kind either, since users edit them */
-	bool beside;     /* the user has not named this file, so its extension does not allow replacing it */
+	bool is_foreign; /* the caller knows that an existing file is no earlier output, whatever it contains */
 };
 
 struct output {
@@ -34,8 +36,8 @@ bool output_check(const char *path, const struct output_kind *kind, struct resul
 
 /* Is the extension that of a well-known format? */
 bool output_names_format(const char *path);
-/* The note for a caller that knows more about an existing file than its first characters. */
-void output_note_replaced(const char *path);
+/* Returns true if the text is within the first 16 KiB of the file. */
+bool output_has_mark(const char *path, const char *mark);
 
 /* Opens output->file. After an error, output_close does nothing. */
 bool output_open(struct output *output, const char *path, const struct output_kind *kind, struct results_error *error);
