@@ -141,6 +141,16 @@ void workers_crash(struct world *world, uint32_t validator)
 	}
 }
 
+void workers_stop_sending(struct world *world, uint32_t validator)
+{
+	for (uint32_t i = 0; i < world->workers->n; i++) {
+		struct worker *worker = worker_at(world, validator, i);
+		if (worker->egress_until > world->now) {
+			worker->egress_until = world->now;
+		}
+	}
+}
+
 double worker_busy_share(const struct world *world, uint32_t validator, uint32_t worker)
 {
 	const struct worker *machine = worker_at(world, validator, worker);

@@ -36,7 +36,7 @@ KPIS_BY_WORDS = {"of the latency was spent waiting": ["latency_mean_s"],
                  "about as long as": ["latency_mean_s", "outage_max_s"],
                  "of the messages": ["messages_per_item"], "of the items were closed": ["mae"],
                  "honest reports or other contributions": ["mae"],
-                 "room in the batches": ["latency_mean_s"], "of the time windows": ["availability"]}
+                 "room in the batches": ["latency_mean_s"]}
 
 
 def draw(case):

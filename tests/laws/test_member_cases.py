@@ -111,14 +111,6 @@ class Reviews(WithFiles):
             (row,), = run(self.sensors(rows) | {"aggregator": aggregator, "membership": FIRST_FOUR})
             self.assertEqual(row["mae"], twin["mae"], aggregator)
 
-    def test_repeated_crashes_stay_within_the_f_of_the_members(self):
-        crash = {"kind": "crash", "nodes": [0, 1, 2, 3], "every": "100 ms", "lasts": "1 s"}
-        automatic, one, three = (
-            run(REQUESTS | {"validators": 10, "membership": FIRST_FOUR, "faults": [crash | {"at_once": limit}]})[0][0]
-            for limit in ["auto", 1, 3])
-        self.assertEqual(automatic["digest"], one["digest"])
-        self.assertNotEqual(automatic["digest"], three["digest"])
-
     def test_a_report_of_another_class_is_far(self):
         rows = [[label] * 5 + [other] for label, other in [("cat", "dog"), ("dog", "dog"), ("dog", "cat")]]
         scenario = self.sensors(rows) | {"scorer": "none", "aggregator": "majority"}

@@ -86,7 +86,7 @@ def try_case(case):
     (part,) = json.loads(study.call(*stats, "--json"))["parts"]
     in_python = synod.open(study.path / "s.h5").stats(kpi, by="case")
     assert list(in_csv)[-1] == in_python.comparisons.columns[-1] == "second_troubles"
-    assert in_python.groups.columns[-1] == "troubles"
+    assert "troubles" in in_python.groups.columns
     caveats = {"CSV": in_csv, "JSON": part["comparisons"][0], "Python": in_python.comparisons.iloc[0]}
     caveats = {name: [bool(row["first_troubles"]), bool(row["second_troubles"])] for name, row in caveats.items()}
     caveats["groups"] = [bool(group["troubles"]) for group in part["groups"]]

@@ -397,3 +397,53 @@ TEST(commit_times_during_crashes)
 		outcome_close(outcome);
 	}
 }
+
+/* Each of five validators is up for two thirds of the time. By the binomial distribution, at least three of them are up for
+ * 192/243 of the time, and at least four for 112/243. The timeouts are short compared with the outages. */
+TEST(recurring_crashes_are_independent)
+{
+	static const struct {
+		const char *protocol;
+		double with_quorum;
+	} rows[] = {{"raft", 192. / 243}, {"pbft", 112. / 243}};
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		struct outcome *outcome = run_text(
+			"validators: 5\nprotocol: %s\nworkload: {kind: requests, arrivals: 1 /s}\nstop: {time: 20000 s}\n"
+			"liveness_bound: off\nfaults: [{kind: crash, nodes: [0, 1, 2, 3, 4], every: 200 s, lasts: 100 s}]\n",
+			rows[i].protocol);
+		assert_near(kpi(outcome, "served_in_time"), rows[i].with_quorum, .08);
+		outcome_close(outcome);
+	}
+}
+
+/* The request reaches the primary after 0.11 s, and each of its three copies then occupies the link for 0.1 s. The backups can
+ * commit without the primary only if at least two of them have a copy. */
+TEST(a_crash_loses_the_copies_that_have_not_left)
+{
+#define ONE_LARGE_REQUEST \
+	"validators: 4\nprotocol: pbft\nnetwork: {latency: 10 ms, bandwidth: 8 Mbit/s}\nstop: {items: 1}\n" \
+	"workload: {kind: requests, size: 100 kB}\nfaults: [{kind: %s, nodes: [0], from: %s, lasts: 100 s}]\n"
+	assert_run(run_text(ONE_LARGE_REQUEST, "crash", "0.25 s"), "completed", "leader_changes = 1");
+	assert_run(run_text(ONE_LARGE_REQUEST, "crash", "0.45 s"), "completed", "leader_changes = 0");
+	assert_run(run_text(ONE_LARGE_REQUEST, "pause", "0.25 s"), "completed", "leader_changes = 0");
+}
+
+/* Validator 0 has one batch of 100 kB, whose copies for the three other workers leave at 0.21 s, 0.31 s and 0.41 s. A
+ * validator that gets no copy has nothing to send. */
+TEST(a_crash_loses_the_batches_that_have_not_left_a_worker)
+{
+	static const char *const times[] = {"0.15 s", "0.25 s"};
+	for (int n_left = 0; n_left < 2; n_left++) {
+		struct outcome *outcome = run_text(
+			"validators: 4\nprotocol: pbft\nmempool: {kind: batches, delay: 1 ms}\nrecord: [validators]\n"
+			"network: {latency: 10 ms, bandwidth: 8 Mbit/s}\nstop: {time: 0.8 s}\n"
+			"workload: {kind: requests, size: 100 kB, client_timeout: off}\nfaults: [{kind: crash, nodes: [0], from: %s}]\n",
+			times[n_left]);
+		int n_acknowledged = 0;
+		for (size_t i = 1; i < 4; i++) {
+			n_acknowledged += int_at(outcome, TABLE_VALIDATORS, i, "bytes_sent") > 0;
+		}
+		assert_int_equal(n_acknowledged, n_left);
+		outcome_close(outcome);
+	}
+}

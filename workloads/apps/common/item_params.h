@@ -59,8 +59,11 @@
 				"is ordered"}, \
 	{ \
 		PARAM(DURATION, "seal", struct workload_common, seal_ns), \
-			.max = 1e18, .fallback = "0 s", .unit = "s", .when = "reports = sealed", \
-			.help = "minimum time from an item's arrival until validators reveal their sealed predictions" \
+			.flags = PARAM_AUTO, .max = 1e18, .fallback = "auto", .unit = "s", .when = "reports = sealed", \
+			.help = \
+				"minimum time from an item's arrival until validators reveal their sealed predictions. `auto` is 0 if " \
+				"the protocol orders the transactions. Otherwise it is the longest usual delay of a message, so that " \
+				"no prediction overtakes a commitment" \
 	}
 
 /* Their `finish`: resolves `auto`, and refuses a quorum larger than the number of validators. */
