@@ -132,7 +132,7 @@ TEST(takes_less)
 		const char *bound;
 		bool recycles; /* its blocks, which builds with sanitizers never use again */
 	} cases[] = {{0, ", memory: 3 MiB"}, {1, ", memory: 3 MiB"}, {7, ", memory: 3 MiB"},
-		{N - 4, ", memory: 2000 KiB", true}, {N - 3, ", memory: 1100 KiB"}, {N - 2, ", memory: 2200 KiB", true},
+		{N - 4, ", memory: 2000 KiB", true}, {N - 3, ", memory: 1100 KiB"}, {N - 2, ", memory: 2000 KiB", true},
 		{N - 1, ", memory: 6 MiB"}};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		char text[1024];

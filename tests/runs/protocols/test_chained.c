@@ -345,3 +345,20 @@ TEST(a_set_serves_some_requests_at_once_under_overload)
 		run_text(text, "queue"), "completed", "first_commit_latency_s = 1.05 +- .05, first_commit_per_s = 500 +- 10");
 	assert_run(run_text(text, "set"), "completed", "first_commit_latency_s < .3, first_commit_per_s = 500 +- 10");
 }
+
+/* A round takes no longer than the leader's sending and two delays, so these fill the whole run. If a follower sent its replies
+ * before its vote, the leader would be idle for longer. */
+TEST(a_vote_does_not_wait_behind_replies)
+{
+	static const char *const protocols[] = {"chained-hotstuff", "jolteon"};
+	for (size_t i = 0; i < sizeof(protocols) / sizeof(protocols[0]); i++) {
+		struct outcome *outcome = run_text(
+			"validators: 4\nprotocol: {kind: %s, leader: stable, batch: 200}\nrecord: [validators]\nstop: {time: 40 s}\n"
+			"network: {latency: 50 ms, bandwidth: 2 Mbit/s}\n"
+			"workload: {kind: requests, clients: 6, outstanding: 200, client_timeout: off}\n",
+			protocols[i]);
+		const double sending_s = 8 * (double)int_at(outcome, TABLE_VALIDATORS, 0, "bytes_sent") / 2e6;
+		assert_true(sending_s + 2 * .05 * kpi(outcome, "instances") >= 40);
+		outcome_close(outcome);
+	}
+}

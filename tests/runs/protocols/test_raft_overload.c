@@ -113,3 +113,15 @@ TEST(a_window_of_one_carries_two_thirds_of_the_link)
 	assert_true(kpi(outcome, "latency_max_s") < .5);
 	outcome_close(outcome);
 }
+
+/* The only other live server acknowledges each entry after a round trip of 20 + 20 + 300 ms, which is six heartbeats. With the
+ * client's two delays, a request takes 380 ms, however large it is. */
+TEST(a_slow_follower_is_not_taken_for_a_lost_one)
+{
+	assert_run(run_text("validators: 3\nprotocol: {kind: raft, heartbeat: 50 ms, election_timeout: [800 ms, 1600 ms]}\n"
+						"network: {latency: 20 ms}\nstop: {time: 30 s}\nwarmup: 3 s\n"
+						"workload: {kind: requests, size: 10 kB, arrivals: {kind: regular, rate: 80 /s}}\nfaults:\n"
+						"  - {kind: crash, nodes: [2], from: 1 s}\n"
+						"  - {kind: slow-link, from_nodes: [1], to_nodes: [0], from: 1 s, delay: 300 ms}\n"),
+		"completed", "leader_changes = 0, throughput_per_s = 80 +- 2, latency_mean_s = .4 +- .04");
+}
