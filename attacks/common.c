@@ -109,13 +109,25 @@ uint32_t attack_count(double fraction, uint32_t n_validators)
 	return count < n_validators ? (uint32_t)count : n_validators;
 }
 
+/* A fraction below a third or a half promises fewer attackers than that, which is what protocols and defences tolerate. */
+static uint32_t count_within_bounds(double fraction, uint32_t n_validators)
+{
+	uint32_t count = attack_count(fraction, n_validators);
+	for (uint32_t parts = 2; parts <= 3 && count > 0; parts++) {
+		if (fraction * parts < 1 - ROUNDING_SLACK && count * parts >= n_validators) {
+			count = (n_validators - 1) / parts;
+		}
+	}
+	return count;
+}
+
 uint32_t attack_number(const struct attack_common *common, uint32_t n_validators)
 {
 	if (common->nodes.given) {
 		return (uint32_t)common->nodes.n;
 	}
 	assert(common->fraction >= 0 || (common->count >= 0 && common->count <= n_validators));
-	return common->fraction >= 0 ? attack_count(common->fraction, n_validators) : (uint32_t)common->count;
+	return common->fraction >= 0 ? count_within_bounds(common->fraction, n_validators) : (uint32_t)common->count;
 }
 
 /* Marks the first nodes of the attack: `share`, in [0, 1], of the number at full strength. */

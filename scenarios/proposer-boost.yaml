@@ -22,8 +22,8 @@ network:
   latency: {kind: constant, value: 200 ms}
 workload: {kind: requests, clients: 1, arrivals: {kind: regular, rate: 0.01 /s}}
 attacks:
-  - {kind: balancing, fraction: 0.33}
+  - {kind: balancing, fraction: 0.334}
 sweep:
   attacks.0.kind: [balancing, ex-ante-reorg]
   protocol.boost: [0, 0.4]
-  attacks.0.fraction: [0.1, 0.2, 0.33]
+  attacks.0.fraction: [0.1, 0.2, 0.334]

@@ -48,6 +48,13 @@ static bool read_amount(const char *text, double *number)
 	return isdigit((unsigned char)text[0]);
 }
 
+double frame_rounded_attackers(const struct frame *frame, size_t row, size_t attack)
+{
+	char key[48];
+	snprintf(key, sizeof(key), "traits.attackers.%zu", attack);
+	return strtod(frame_setting(frame, row, key), NULL);
+}
+
 /* The attackers of one attack; NaN: unknown. */
 static double n_own(const struct frame *frame, size_t row, size_t attack)
 {
@@ -63,7 +70,7 @@ static double n_own(const struct frame *frame, size_t row, size_t attack)
 		return number;
 	}
 	if (read_amount(setting(frame, row, attack, ".fraction"), &number)) {
-		return floor(number * n_candidates(frame, row, attack) + .5 + 1e-9); /* as in attack_count */
+		return frame_rounded_attackers(frame, row, attack);
 	}
 	return NAN;
 }

@@ -29,4 +29,7 @@ struct attack_sorts frame_attack_sorts(const struct frame *frame, size_t row);
 /* Marks each level at which the attackers of some selected row are at least half of its validators, or of its clients. */
 void frame_find_majorities(const struct frame *frame, const struct factor *factor, const bool *selected, bool *prevail);
 
+/* The number of attackers that the `fraction` of this attack gave; 0 if the attack has no fraction. */
+double frame_rounded_attackers(const struct frame *frame, size_t row, size_t attack);
+
 #endif

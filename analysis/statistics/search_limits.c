@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
+#include "runs/attacker_counts.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -29,7 +30,7 @@ static double nodes_shared(const struct limits *limits, size_t row)
 	return strtod(frame_setting(frame, row, whole), NULL);
 }
 
-/* The value of the searched key with which a row ran. Attackers are rounded to the nearest number, and quorums up. */
+/* The value of the searched key with which a row ran. Attackers and quorums are rounded to whole nodes. */
 static double value_that_ran(const struct limits *limits, size_t row)
 {
 	const double value = strtod(limits->factor->levels[limits->factor->of_row[row]], NULL);
@@ -40,7 +41,7 @@ static double value_that_ran(const struct limits *limits, size_t row)
 	if (strcmp(limits->search.key, QUORUM_SHARE) == 0) {
 		return ceil(round(value * 1e6) * n / 1e6) / n; /* as in quorum_of_share */
 	}
-	return floor(value * n + .5 + 1e-9) / n; /* as in attack_count */
+	return frame_rounded_attackers(limits->frame, row, strtoul(limits->search.key + strlen("attacks."), NULL, 10)) / n;
 }
 
 static int compare_rows(const void *a, const void *b, void *context)

@@ -224,6 +224,21 @@ TEST(test_count)
 	assert_int_equal(attack_count(.144, 100), 14);
 }
 
+/* In whole percent, the nearest count is exact in integers. It stands unless it would reach a bound that the fraction does not. */
+TEST(a_fraction_is_never_rounded_across_a_third_or_a_half)
+{
+	for (uint32_t n = 1; n <= 120; n++) {
+		for (uint32_t percent = 0; percent <= 100; percent++) {
+			uint32_t wanted = (2 * percent * n + 100) / 200;
+			while ((percent < 50 && 2 * wanted >= n) || (percent <= 33 && 3 * wanted >= n)) {
+				wanted--;
+			}
+			assert_int_equal(attack_number(&(struct attack_common){.fraction = percent / 100.}, n), wanted);
+		}
+	}
+	assert_int_equal(attack_number(&(struct attack_common){.fraction = 1. / 3}, 9), 3);
+}
+
 static uint32_t marked(double fraction, uint64_t seed, uint32_t n, bool *attackers)
 {
 	struct attack_common common = {.fraction = fraction};

@@ -101,10 +101,10 @@ TEST(a_curve_has_the_shares_that_ran)
 	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, NULL);
 	expect(
 		"$SYNOD plot s.h5 -k line --kpi mae --x attacks.0.fraction -o x.svg --force -w validators=8 >said && awk '/^[0-9]/ {print 100 * $1}' x.dat | xargs",
-		0, "0 25 50\n");
+		0, "0 25 37.5\n");
 	expect(
 		"$SYNOD plot s.h5 -k line --kpi mae --x attacks.0.fraction -o x.svg --force -w validators=8 --log x >said && awk '/^[0-9]/ {print 100 * $1}' x.dat | xargs",
-		0, "5 25 50\n");
+		0, "5 25 37.5\n");
 	expect(
 		"$SYNOD plot s.h5 -k line --kpi mae --x attacks.0.fraction -o x.svg --force >said && awk '/^[0-9]/ {print 100 * $1}' x.dat | xargs",
 		0, "5 20 45 5 20 45\n");

@@ -258,8 +258,10 @@ TEST(test_withholding)
 		assert_near(kpi(outcome, "latency_mean_s"), i < 2 ? .05 : .04, 1e-9);
 		outcome_close(outcome);
 	}
-	assert_run(
-		attacked("raft", 5, CONSTANT, OPEN, 40, "[{kind: withhold, nodes: [2, 3, 4]}]", ""), "stalled", "decided = 0");
+	/* The honest leader must stay, because an attacker that replaced it would get the votes of both honest servers. */
+	assert_run(attacked("{kind: raft, pre_vote: off, check_quorum: off}", 5, CONSTANT, OPEN, 40,
+				   "[{kind: withhold, nodes: [2, 3, 4]}]", ""),
+		"stalled", "decided = 0");
 }
 
 /* Refused, counted, and of no effect: the silent primary is replaced all the same. */
