@@ -699,5 +699,5 @@ const struct block *results_table(
 	if (schema) {
 		*schema = &file->repaired_schema;
 	}
-	return &file->repaired_runs;
+	return file->repaired_runs.n_rows > 0 ? &file->repaired_runs : stored;
 }

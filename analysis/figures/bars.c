@@ -339,21 +339,6 @@ static size_t write_block(struct plot *plot, const struct bars *bars, size_t c, 
 	return n;
 }
 
-void bars_write_undrawn(struct plot *plot, const struct bars *bars)
-{
-	const struct axis *axes = bars->layout->axes;
-	const size_t n_colours = axes[AXIS_COLOUR].n_factors == 0 ? axes[AXIS_X].n : axes[AXIS_COLOUR].n;
-	script_begin_names(plot, &(struct panel){.y_label = bars->kpi->quantity.axis});
-	if (plot->page.x == NULL) { /* as in begin_lying */
-		script_name_x(plot, &axes[AXIS_X]);
-	}
-	for (size_t c = 0; c < n_colours; c++) {
-		for (size_t tint = 0; tint < axes[AXIS_TINT].n; tint++) {
-			write_block(plot, bars, c, tint);
-		}
-	}
-}
-
 /* One block and one style for each colour and tint; without colours, for each group and tint. */
 void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel)
 {

@@ -23,9 +23,6 @@ void bars_choose_form(struct page *page, const struct figures_request *request, 
 /* Sets the axes of a panel that has its place, title and label along x, and draws it. */
 void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel);
 
-/* Writes the blocks of a panel into the data file without drawing them. */
-void bars_write_undrawn(struct plot *plot, const struct bars *bars);
-
 /* Fills the legend with the colours and the two tints. */
 void bars_legend(struct page *page, const struct layout *layout);
 

@@ -1,7 +1,6 @@
 /* The lengths of the time windows of the tables `series` and `trust`.
  *
- * They follow from the scenario and the simulated time alone, so the replications of a point share them. `availability` has
- * its own windows, which are always those of the scenario. */
+ * They follow from the scenario and the simulated time alone, so the replications of a point share them. */
 #ifndef LAB_MEASURE_WINDOWS_H
 #define LAB_MEASURE_WINDOWS_H
 

@@ -99,14 +99,6 @@ TEST_WITH(test_the_knee, folder_setup, folder_teardown)
 	write_runs(in_folder(state, "zero.h5"), "validators", zero, 3, right, 2);
 	expect_figures(FIGURES(in_folder(state, "zero.h5"), lines, .kind = "cost"), 0);
 	expect_text(caption_of(lines, "cost.gp"), NOT "errors (%)");
-	/* An outage of 1.9 s may cover fewer whole windows than one of 1.2 s. */
-	const struct column service[] = {{"availability", COLUMN_REAL, "1", "", "availability", SORT_SHARE},
-		{"outage_max_s", COLUMN_REAL, "s", "", "longest outage", SORT_TIME},
-		{"simulated_s", COLUMN_REAL, "s", "", "simulated time", SORT_TIME}};
-	const double windows[] = {4, .9, 1.2, 10, 7, .95, 1.9, 10};
-	write_runs(in_folder(state, "windows.h5"), "validators", service, 3, windows, 2);
-	expect_figures(FIGURES(in_folder(state, "windows.h5"), lines, .kind = "availability"), 0);
-	expect_text(caption_of(lines, "availability.gp"), "time windows with a reply (%)");
 	/* A higher rate without a value could be the highest. */
 	const double unknown[] = {100, 100, .010, 200, 199, .011, 400, 390, (double)NAN};
 	write_runs(in_folder(state, "unknown.h5"), "workload.arrivals.rate", kpis, 2, unknown, 3);
@@ -319,8 +311,7 @@ TEST_WITH(test_what_stopped, folder_setup, folder_teardown)
 	expect_figures(FIGURES(path, figures, .kind = "availability"), 0);
 	expect_text(file_text(figures, "availability.gp"), "longest outage");
 	write_runs(in_folder(state, "served.h5"), "validators", kpis, 2, served, 2);
-	expect_figures(FIGURES(in_folder(state, "served.h5"), figures, .kind = "availability"), 2,
-		"no outage lasted for a whole time window");
+	expect_figures(FIGURES(in_folder(state, "served.h5"), figures, .kind = "availability"), 2, "is 100 % in every run");
 	/* The only outages are those of an unsafe run. */
 	unsafe_from = 2;
 	write_runs(

@@ -94,7 +94,7 @@ TEST(limits_that_are_no_timers_are_named)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nstop: {items: 30}\nworkload: {kind: requests, arrivals: 0.2 /s}\n"
 		"network: {latency: 1 s}\n");
-	expect_named("--kpi availability", "series.window");
+	expect_named("--kpi availability", "");
 	expect_named("--kpi served_in_time --set network.latency=500ms", ""); /* `kpi.within` is its definition */
 	write_file("s.yaml",
 		"validators: 10\nprotocol: raft\nstop: {items: 20}\nworkload: {kind: vector, quorum: n}\naggregator: trimmed-mean\n"
@@ -323,13 +323,6 @@ TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
 		"--set 'workload={kind: readings, data: walk, noise: 5}'", "the exact truth");
 	only_first_says("--set 'workload={kind: readings, data: walk}' --set 'attacks=[{kind: alie, count: 2}]'",
 		"--set 'workload={kind: readings, data: walk}' --set attacks.0.count=0", "the exact truth");
-	write_file("s.yaml",
-		"validators: 7\nworkload: requests\nstop: {time: 2 s}\nfaults: [{kind: crash, nodes: [1, 2, 3], every: 1 s}]\n"
-		"sweep: {protocol: [raft, pbft]}\n");
-	only_first_says("", "--set faults.0.at_once=2", "`faults.0.at_once` is 2 with pbft and 3 with raft");
-	only_first_says("--set 'sweep={validators: [4, 7], protocol: [raft, pbft]}'", "--set 'faults.0.nodes=[1, 2]'",
-		"with 7 validators, the protocols get different faults");
-	expect("$SYNOD effect s.yaml --defaults -q", 0, "`faults.0.at_once`");
 }
 
 /* The automatic limit is three standard deviations of the noise. */

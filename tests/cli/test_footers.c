@@ -14,7 +14,7 @@ TEST(the_starter_has_at_most_45_words_below_its_table)
 		0, "95 % confidence intervals");
 	expect("cat below", 0, "`protocol.timeout_growth` is 2");
 	expect(
-		"$SYNOD show starter.h5 --summary --long >long; for word in unanswered elections election_mean availability "
+		"$SYNOD show starter.h5 --summary --long >long; for word in unanswered elections election_mean "
 		"recovery cpu_per_item processor_busy card_busy protocol.window half-width; do grep -q $word long || exit 1; done",
 		0, NULL);
 }
@@ -62,16 +62,6 @@ TEST(headings_say_that_views_and_blocks_are_counted)
 	expect("$SYNOD run t.yaml --long", 0, "views given up");
 	expect(
 		"$SYNOD run t.yaml --json --kpi 'given up,lost' | tr -d '\\n' | grep 'views_given_up.*blocks_lost'", 0, NULL);
-}
-
-TEST(a_column_of_availability_has_the_note_on_its_windows)
-{
-	write_file("t.yaml", CRASH "sweep: {protocol: [raft, pbft]}\n");
-	expect("$SYNOD run t.yaml --kpi availability -o chosen.h5", 0, "is measured in windows of 1 s");
-	expect("$SYNOD show chosen.h5 --summary --kpi availability", 0, "is measured in windows of 1 s");
-	expect("$SYNOD show chosen.h5 --notes | grep 'is measured in windows'", 1, NULL);
-	expect(
-		"$SYNOD run t.yaml --kpi availability --set 'series.window=100 ms' | grep 'is measured in windows'", 1, NULL);
 }
 
 TEST(a_note_about_a_mean_reaches_the_related_kpis)

@@ -11,7 +11,7 @@ from common import SMALL, Case, main
 
 import synod
 
-WINDOWS, SERVED, OUTAGE = "availability (%)", "time without overdue items (%)", "longest outage (s)"
+AVAILABLE, OUTAGE = "availability (%)", "longest outage (s)"
 PARCELS = {"validators": 7, "protocol": "pbft", "workload": {"kind": "dimweight", "arrivals": "20 /s"},
            "stop": {"items": 40}}
 
@@ -44,45 +44,23 @@ def bars(figure, name):
 
 class Availability(Case):
     def test_the_order_is_that_of_the_outages_at_ten_times(self):
-        n_misleading = 0
         for tenths in range(10):
             with self.subTest(tenths):
                 result = crash(2 + tenths / 10)
                 figure = result.plot("availability")
-                self.assertIn("time with no wait over 1 s (%)", words(figure))
-                self.assertNotIn("windows", words(figure))
                 self.assertLess(*bars(figure, OUTAGE))
-                self.assertGreater(*bars(figure, SERVED))
-                self.assertEqual(series(figure), [WINDOWS, OUTAGE, SERVED])
-                numpy.testing.assert_allclose(bars(figure, WINDOWS), 100 * result.runs["availability"])
+                self.assertGreater(*bars(figure, AVAILABLE))
+                self.assertEqual(series(figure), [AVAILABLE, OUTAGE])
+                numpy.testing.assert_allclose(bars(figure, AVAILABLE), 100 * result.runs["availability"])
                 self.assertFalse(figure.data["x_name"].isna().any())
-                n_misleading += bars(figure, WINDOWS) == [100, 100]
-        self.assertGreater(n_misleading, 0)
 
     def test_the_label_has_the_limit_of_the_scenario(self):
-        figure = crash(2, (.2, .4), kpi={"within": "250 ms"}).plot("availability")
+        figure = crash(2, (.2, .4), kpi={"within": "250 ms"}).plot("box", kpi="served_in_time")
         self.assertIn("time with no wait over 250 ms (%)", words(figure))
 
-    def test_short_windows_are_drawn_and_named(self):
-        result = crash(2, series={"window": "100 ms"})
-        self.assertEqual(series(result.plot("availability")), [WINDOWS, OUTAGE])
-        for figure in result.plot("availability"), result.plot("box", kpi="availability"):
-            self.assertIn("0.1 s windows with a reply (%)", words(figure))
-            self.assertIn("Availability is the fraction of 0.1 s windows", words(figure))
-            self.assertEqual(series(figure)[0], WINDOWS)
-        self.assertIn("uptime (%)", words(result.plot("availability", names={"availability": "uptime"})))
-
-    def test_long_outages_are_not_reversed_either(self):
-        """An outage from 1.99 to 13.05 s empties 11 windows, and a longer one from 2.3 to 13.6 s only 10."""
-        faults = [[{"kind": "crash", "nodes": [0, 1], "from": begin, "until": end}]
-                  for begin, end in [("1.99 s", "13.05 s"), ("2.3 s", "13.6 s")]]
-        result = synod.run({**SMALL, "protocol": "central", "stop": {"time": "40 s"},
-                            "workload": {"kind": "requests", "arrivals": {"kind": "regular", "rate": "20 /s"},
-                                         "client_timeout": "100 ms"}}, sweep={"faults": faults})
-        figure = result.plot("availability")
-        self.assertLess(*bars(figure, OUTAGE))
-        self.assertLess(*bars(figure, WINDOWS))
-        self.assertGreater(*bars(figure, SERVED))
+    def test_an_older_result_keeps_its_definition(self):
+        old = synod.open(Path(__file__).parents[1] / "cli/earlier/1.9/result.h5")
+        self.assertIn("time windows with a reply (%)", words(old.plot("box", kpi="availability")))
 
 
 class Subjects(Case):

@@ -83,6 +83,19 @@ TEST(an_imitated_release_becomes_a_setting)
 	results_close(file);
 }
 
+TEST(an_older_file_keeps_the_nearest_number_of_attackers)
+{
+	static const struct column columns[] = {{"point", COLUMN_INT}};
+	const struct results_header header = {.scenario = "",
+		.synod_version = "1.9.0",
+		.settings = "attacks.0.fraction\t0.33\tall\nattacks.0.kind\tsilent\tall\nvalidators\t5\t0\nvalidators\t8\t1\n"};
+	const union cell cells[] = {{.integer = 0}, {.integer = 1}};
+	struct results_file *file = written(state, header, (struct table_schema){1, columns}, cells, 2);
+	assert_string_equal(settings_get(results_settings(file), 0, "traits.attackers.0"), "2");
+	assert_string_equal(settings_get(results_settings(file), 1, "traits.attackers.0"), "3");
+	results_close(file);
+}
+
 static void expect_first_case(void **state, const char *scenario, const char *second, const char *wanted)
 {
 	static const struct column columns[] = {{"case", COLUMN_STRING}};
