@@ -238,6 +238,22 @@ static int write_plugin(const struct option_values *values, const char *name)
 	return like == NULL ? new_script(kind, name, force) : new_copy(kind, like, name, force);
 }
 
+/* Explains that the scenario `like`, or the template if it is NULL, was not found. Returns the exit status. */
+static int explain_missing(const char *like)
+{
+	if (like == NULL) {
+		complain("the template is missing from the installation: install synod again");
+		return EXIT_ENVIRONMENT;
+	}
+	if (new_copy_kind(like) != NULL) {
+		complain("there is no scenario %s: add --kind %s for a copy of its source", like, new_copy_kind(like));
+	} else {
+		complain("there is no scenario %s, neither here nor among those that come with synod", like);
+		suggest_scenario(like, false);
+	}
+	return EXIT_USAGE;
+}
+
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
 	if (!options_fit(values)) {
@@ -255,18 +271,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 	const char *name = n_arguments == 0 ? NEW_SCENARIO : arguments[0], *like = option_last(&values[OPTION_LIKE]);
 	char *own = like == NULL ? NULL : own_text(like), *path;
 	char *text = own != NULL ? own : shipped_text(like == NULL ? "new/scenario" : like);
-	if (text == NULL && like != NULL && new_copy_kind(like) != NULL) {
-		complain("there is no scenario %s: add --kind %s for a copy of its source", like, new_copy_kind(like));
-		return EXIT_USAGE;
-	}
 	if (text == NULL) {
-		complain(like == NULL ? "the template is missing from the installation: install synod again"
-							  : "there is no scenario %s, neither here nor among those that come with synod",
-			like);
-		if (like != NULL) {
-			suggest_scenario(like, false);
-		}
-		return like == NULL ? EXIT_ENVIRONMENT : EXIT_USAGE;
+		return explain_missing(like);
 	}
 	const char *slash = strrchr(name, '/'), *file = slash == NULL ? name : slash + 1;
 	if (asprintf(&path, "%s%s", name, *file == '\0' ? NEW_SCENARIO : strchr(file, '.') == NULL ? ".yaml" : "") < 0) {
