@@ -96,8 +96,9 @@ TEST(votes_follow_the_topology_by_default)
 	static const char *const transports[] = {"none", "tcp"};
 	for (int n = 5; n <= 21; n += 4) {
 		for (size_t i = 0; i < 2; i++) {
-			struct outcome *outcome = run_text("validators: %d\nprotocol: raft\nworkload: requests\nstop: {items: 20}\n"
-											   "network: {latency: 7 ms, topology: ring, gossip: flood, transport: %s}\n",
+			struct outcome *outcome = run_text(
+				"validators: %d\nprotocol: raft\nworkload: requests\nstop: {items: 20}\n"
+				"network: {latency: 7 ms, topology: ring, gossip: flood, transport: %s}\n",
 				n, transports[i]);
 			const int n_links = (n - 1) / 4;
 			assert_near(kpi(outcome, "latency_p50_s"), .007 * (2 * n_links + 2), 1e-9);
