@@ -91,6 +91,7 @@ static uint32_t nth_client(const struct lab *lab, uint64_t item)
 }
 
 static void on_arrival(struct world *world, void *context, uint64_t argument);
+static void on_end_of_requests(struct world *world, void *context, uint64_t argument);
 
 /* The time of the next item after `at`. A bundle arrives with its last request. */
 static sim_time draw_arrival(const struct lab *lab, struct items *items, sim_time at)
@@ -195,6 +196,9 @@ void items_start(struct lab *lab)
 		check_completion(lab); /* the first arrival may come after the end */
 		return;
 	}
+	if (lab->scenario->stop.arrivals_ns < lab->scenario->stop.time_ns) {
+		world_call_at(&lab->world, lab->scenario->stop.arrivals_ns, on_end_of_requests, lab, 0);
+	}
 	for (int64_t k = 0; k < lab->common->outstanding / lab->common->bundle; k++) {
 		for (int64_t c = 0; c < lab->common->clients && lab->items->n < lab->items->max; c++) {
 			item_arrives(lab, nth_client(lab, (uint64_t)c));
@@ -210,6 +214,19 @@ static void on_next_request(struct world *world, void *context, uint64_t client)
 	if (!lab->items->arrivals_over) {
 		item_arrives(lab, (uint32_t)client);
 		lab->items->arrivals_over = lab->items->n >= lab->items->max;
+	}
+}
+
+/* `stop.arrivals` in a closed loop: the clients send no further requests. */
+static void on_end_of_requests(struct world *world, void *context, uint64_t argument)
+{
+	struct lab *lab = context;
+	if (!lab->items->arrivals_over && lab->items->n_checks == 0) {
+		lab->items->max = lab->items->n;
+		lab->items->next_arrival = world->now;
+		lab->items->arrivals_over = true;
+		final_wait_may_begin(lab);
+		check_completion(lab);
 	}
 }
 

@@ -1,7 +1,6 @@
 #include "final_wait.h"
 
 #include "base/memory.h"
-#include "engine/fault.h"
 #include "item_arrivals.h"
 #include "measure.h"
 #include "watch/watch.h"
@@ -85,24 +84,6 @@ void final_wait_discount(struct lab *lab)
 	}
 }
 
-/* Have the default items of an open loop run out while a fault had stopped the service? */
-static bool arrivals_end_in_outage(const struct lab *lab)
-{
-	const struct scenario *scenario = lab->scenario;
-	const struct items *items = lab->items;
-	if (scenario->stop.items != STOP_ITEMS_DEFAULT || scenario->stop.time_ns != STOP_TIME_DEFAULT_NS ||
-		lab->common->arrivals.plugin == NULL || items->n < STOP_ITEMS_DEFAULT) {
-		return false;
-	}
-	bool does = false;
-	for (size_t i = 0; i < scenario->faults.n; i++) {
-		const struct fault_common *fault = scenario->faults.values[i].settings;
-		does |= fault->from_ns < items->last_arrival && items->last_arrival < fault->until_ns &&
-			fault->until_ns <= items->last_acceptance;
-	}
-	return does;
-}
-
 void final_wait_notes(const struct lab *lab)
 {
 	if (final_wait_load_end(lab) != SIM_NEVER) {
@@ -123,8 +104,5 @@ void final_wait_notes(const struct lab *lab)
 			NOTE("depends-on-guard", "until `stop.time`", "throughput and availability",
 				"Costs, however, are counted only until the stall is detected, which takes at most "
 				"`liveness_bound`. Compare only runs with the same `stop.time`"));
-	}
-	if (arrivals_end_in_outage(lab)) {
-		outside_add_note(lab->environment, NOTE("arrivals-end-in-fault"));
 	}
 }

@@ -176,8 +176,7 @@ static bool has_begun(const struct lab *lab, const struct scenario_part *attack)
 
 static bool has_default_stop(const struct lab *lab)
 {
-	const struct stop_settings *stop = &lab->scenario->stop;
-	return stop->items == STOP_ITEMS_DEFAULT && stop->time_ns == STOP_TIME_DEFAULT_NS;
+	return lab->scenario->stop.is_default;
 }
 
 static void note_stop_time(const struct lab *lab, const char *key, sim_time end_ns, const char *ending)
@@ -230,14 +229,8 @@ static void note_trace(const struct lab *lab, const struct param *param)
 {
 	const struct csv_table *const *table = (const void *)((const char *)lab->common->arrivals.settings + param->offset);
 	const struct note_phrase key = note_phrase("workload.arrivals.%s", param->name);
-	if (*table == NULL || (lab->items->so_far.over && has_default_stop(lab))) {
-		return;
-	}
-	if (lab->items->so_far.over) {
+	if (*table != NULL && lab->items->so_far.over && !has_default_stop(lab)) {
 		note_stop(lab, PHRASE("`%s` has only %zu arrivals", key.text, (*table)->n_rows));
-	} else if (has_default_stop(lab) && (*table)->n_rows > STOP_ITEMS_DEFAULT) {
-		note(lab, key.text, PHRASE("its end, after %zu arrivals", (*table)->n_rows),
-			PHRASE("the default `stop.items` is %d. Set a larger one", STOP_ITEMS_DEFAULT));
 	}
 }
 

@@ -18,6 +18,8 @@
  * a longer silence. An outage of any length therefore ends within one base timeout. */
 #include "chained.h"
 
+#include "sim/interface.h"
+
 #define QUICK_REPEATS 2 /* of a message, after `retransmit` each */
 #define NEW_VIEW_BYTES (BLOCK_HEADER_BYTES + 16)
 
@@ -435,12 +437,17 @@ void chained_ask(struct node *node, uint32_t to)
 	}
 }
 
+bool chained_is_sending(const struct node *node)
+{
+	return node_sending_ns(node) > chained_settings_of(node)->retransmit_ns / 8;
+}
+
 void chained_answer(struct node *node, uint32_t to)
 {
 	const struct chained *chained = chained_of(node);
 	const struct block *own = chained->proposed;
 	bool leads = own != NULL && own->view == chained->view;
-	if (leads) {
+	if (leads && !chained_is_sending(node)) {
 		struct message *message = block_proposal(node, CHAINED_PROPOSAL, CLASS_CONTROL, own, own->proof);
 		justification_add_size(node, own->proof, message);
 		node_send(node, to, message);

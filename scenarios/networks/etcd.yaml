@@ -17,4 +17,4 @@ validators: 3
 protocol: {kind: raft, forward: on, heartbeat: 100 ms, election_timeout: [1 s, 2 s], write_delay: 1 ms}
 node: {like: server}
 network: {latency: 150 us, transport: tcp}
-workload: {kind: kv, reads: 0, size: 264 B}
+workload: {kind: kv, clients: 1, conflict: 0, reads: 0, size: 264 B}

@@ -48,8 +48,8 @@ static const struct {
 		"protocol: {kind: hotstuff, batch: 10}\nworkload: {kind: requests, arrivals: {kind: poisson, rate: 900 /s}}\n",
 		"network: {latency: 5 ms}\n", "workload: {kind: requests, arrivals: {kind: poisson, rate: 1800 /s}}\n"},
 	{BOTTLENECK_DELAYS, /* one client fills the blocks of one validator */
-		"protocol: {kind: bullshark, batch: 10}\nworkload: {kind: requests, arrivals: {kind: poisson, rate: 900 /s}}\n",
-		"network: {latency: 5 ms}\n", "workload: {kind: requests, arrivals: {kind: poisson, rate: 1800 /s}}\n"},
+		"protocol: {kind: bullshark, batch: 10}\nworkload: {kind: requests, clients: 1, arrivals: 900 /s}\n",
+		"network: {latency: 5 ms}\n", "workload: {kind: requests, clients: 1, arrivals: 1800 /s}\n"},
 	{BOTTLENECK_DELAYS, "protocol: {kind: mysticeti, batch: 10}\nworkload: {kind: requests, clients: 500}\n",
 		"network: {latency: 5 ms}\n", "workload: {kind: requests, clients: 1000}\n"},
 	{BOTTLENECK_CLIENTS, "protocol: tusk\nworkload: {kind: requests, clients: 20}\n",

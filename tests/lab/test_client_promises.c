@@ -90,7 +90,7 @@ static int requests_that_conflict(void **state)
 static int store(void **state)
 {
 	n_tentative = 3;
-	return set_up_as(state, "kv, keys: 1, reads: 0");
+	return set_up_as(state, "kv, keys: 1, conflict: 0, reads: 0");
 }
 
 static int store_optimistic(void **state)

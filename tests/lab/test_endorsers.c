@@ -70,8 +70,8 @@ TEST(a_lagging_peer_delays_only_policies_that_need_it)
 	static const char text[] =
 		FABRIC("1 ms") "stop: {items: 20}\n"
 					   "faults: [{kind: rule, message: append-entries, to_nodes: [5], action: drop, until: 2 s}]\n";
-	assert_run(run_text(text, "batch: 1", "conflict: 1"), "completed", "decided = 20, latency_max_s < .02");
-	assert_run(run_text(text, "batch: 1", "conflict: 1, endorsements: 3"), "completed",
+	assert_run(run_text(text, "batch: 1", "clients: 1, conflict: 1"), "completed", "decided = 20, latency_max_s < .02");
+	assert_run(run_text(text, "batch: 1", "clients: 1, conflict: 1, endorsements: 3"), "completed",
 		"decided = 20, latency_max_s > 1.9, aborts = 0");
 }
 

@@ -32,7 +32,7 @@ static struct study *open_kv(const char *more)
 {
 	return study_open("seed: 1\nvalidators: 4\nprotocol: pbft\nstop: {items: 80}\nrecord: [transactions]\n"
 					  "network: {latency: {kind: constant, value: 1 ms}}\n"
-					  "workload: {kind: kv, clients: 8, keys: 4, reads: 0.5}\n"
+					  "workload: {kind: kv, clients: 8, keys: 4, reads: 0.5, conflict: 0}\n"
 					  "attacks: [{kind: silent, nodes: [1]%s}]\n",
 		more);
 }

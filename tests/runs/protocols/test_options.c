@@ -25,7 +25,7 @@ TEST(raft_reads_by_index)
 	for (int n = 3; n <= 7; n += 2) {
 		struct outcome *outcome = right(run_text(NETWORK "validators: %d\nstop: {items: 40}\n"
 														 "protocol: {kind: raft, reads: index}\n"
-														 "workload: {kind: kv, reads: 1}\n",
+														 "workload: {kind: kv, reads: 1, clients: 1}\n",
 			n));
 		assert_kpis(outcome, "latency_mean_s = .04, latency_sd_s = 0, instances = 0");
 		/* a round for each: to all others and back */
@@ -37,7 +37,7 @@ TEST(raft_reads_by_index)
 	/* Reads that come together share a round, all but the first, whose round has begun. */
 	assert_run(run_text(NETWORK "validators: 3\nstop: {items: 5}\n"
 								"protocol: {kind: raft, reads: index}\n"
-								"workload: {kind: kv, reads: 1, outstanding: 5}\n"),
+								"workload: {kind: kv, reads: 1, clients: 1, outstanding: 5}\n"),
 		"completed", "safety_violations = 0, latency_p50_s = .06, latency_mean_s = .056");
 }
 

@@ -81,8 +81,8 @@ TEST(reliable_links_need_no_repetitions)
 {
 	assert_true(
 		ratio_to_off("events", ", forward: on, reads: index",
-			"validators: 5\nnetwork: {latency: {kind: lognormal, median: 2 ms, sigma: 1.5}, bandwidth: 1 Mbit/s}\n"
-			"workload: {kind: kv, reads: 0.5, clients: 20}\nstop: {items: 500}") == 1);
+			"validators: 5\nnetwork: {latency: {kind: lognormal, median: 2 ms, sigma: 1.5}, bandwidth: 1 Mbit/s, "
+			"repetitions: with-faults}\nworkload: {kind: kv, reads: 0.5, clients: 20}\nstop: {items: 500}") == 1);
 }
 
 /* Validator 1 is ten times nearer than the network's longest delay, and validator 2 is down. */

@@ -99,9 +99,10 @@ TEST(waiting_messages_keep_their_bodies)
  * acknowledgement of the first. */
 TEST(nagle_holds_back_the_end_of_a_batch)
 {
-	static const char text[] = "validators: 4\nprotocol: pbft\nmempool: {kind: batches, size: 1 B, nagle: %s}\n"
-							   "network: {transport: tcp}\nstop: {items: 3}\n"
-							   "workload: {kind: requests, size: 2 kB, arrivals: {kind: regular, rate: 1000 /s}}\n";
+	static const char text[] =
+		"validators: 4\nprotocol: pbft\nmempool: {kind: batches, size: 1 B, nagle: %s}\n"
+		"network: {transport: tcp}\nstop: {items: 3}\n"
+		"workload: {kind: requests, clients: 1, size: 2 kB, arrivals: {kind: regular, rate: 1000 /s}}\n";
 	assert_run(run_text(text, "off"), "completed", "batch_quorum_mean_s = .02 +- 1e-9");
 	assert_run(run_text(text, "on"), "completed", "batch_quorum_mean_s = .0263333 +- 1e-6");
 }

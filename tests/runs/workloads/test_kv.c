@@ -25,7 +25,7 @@ TEST(every_protocol)
 	} protocols[] = {{"none", .02}, {"central", .02}, {"raft", .04}, {"pbft", .05}};
 	for (int i = 0; i < 4; i++) {
 		struct outcome *outcome = run_text(SCENARIO "stop: {items: 40}\nprotocol: %s\n"
-													"workload: {kind: kv, reads: 0}\n",
+													"workload: {kind: kv, reads: 0, clients: 1}\n",
 			protocols[i].name);
 		right(outcome);
 		assert_kpis(outcome, "decided = 40, instances = 40");
@@ -125,7 +125,7 @@ TEST(optimistic)
 
 	/* Nobody touches another's keys, and each waits for its answer: none is ever old. */
 	assert_run(run_text(SCENARIO "stop: {items: 100}\nprotocol: pbft\n"
-								 "workload: {kind: kv, keys: 2, clients: 4, concurrency: optimistic}\n"),
+								 "workload: {kind: kv, keys: 2, clients: 4, conflict: 0, concurrency: optimistic}\n"),
 		"completed", "safety_violations = 0, aborts = 0");
 
 	/* A get tells the version, too: the put after it is never old, though another has put before. */

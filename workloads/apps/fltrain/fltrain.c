@@ -421,7 +421,7 @@ static const struct param params[] = {
 		.help = "how gradients are weighted in the mean. equal: all have the same weight; rows: by their node's "
 				"number of training samples, as in FedAvg"},
 	INT("rounds", rounds, 1, 1e6, "200",
-		"number of training rounds. The default is raised to `stop.items` if that is larger. If you set this "
+		"number of training rounds. The default is raised so that the training lasts until an explicit `stop.items` or `stop.time`, although a cosine `schedule` ignores the time. If you set this "
 		"key explicitly, the default limits of `stop` do not end the run earlier"),
 	{PARAM(INT, "quorum", struct fltrain, common.quorum), .flags = PARAM_AUTO | PARAM_N, RANGE(1, SIM_NODES_MAX),
 		.fallback = "auto",

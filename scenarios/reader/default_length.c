@@ -1,0 +1,253 @@
+#include "default_length.h"
+
+#include "base/param_kind.h"
+#include "engine/fault.h"
+#include "protocols/protocol.h"
+#include "scenarios/number_keys.h"
+#include "scenarios/parts.h"
+#include "scenarios/run_length.h"
+#include "scenarios/scenario.h"
+#include "tables/csv.h"
+#include "workloads/app.h"
+#include "workloads/workload.h"
+
+#include <math.h>
+#include <string.h>
+
+/* All these numbers are our choices. A request takes up to about 20 message delays, or two planned waits, so the first two keep
+ * the error of a throughput below 5 %. */
+#define STEADY_DELAYS 500
+#define STEADY_WAITS 50
+#define STEADY_REQUESTS 20    /* of each client in a closed loop */
+#define STEADY_ITEMS_MAX 2e5  /* bounds the CPU time that is spent only for precision */
+#define TIMED_ITEMS_MAX 1e6   /* a change that would need more items is left out, and gets the note `late-part` */
+#define RECOVERY_S 5          /* the load outlasts the last change by at least this time, */
+#define RECOVERY_TIMEOUTS 3   /* by so many leader timeouts, */
+#define RECOVERY_FRACTION 0.2 /* and by this fraction of its time, since random arrivals may come early */
+#define RECURRENCES 5         /* mean times between recurring faults; 99 % of the runs then have one */
+#define SLOW_ITEMS_MIN 10
+#define DEFAULT_TIME_S sim_time_to_s(STOP_TIME_DEFAULT_NS)
+
+/* In seconds, or per second. NaN: the scenario has no such key. */
+static double number_at(const struct scenario *scenario, const char *name)
+{
+	struct number_key key;
+	return scenario_number_key(scenario, name, &key) ? key.value / param_kinds[key.param->kind].per_unit : NAN;
+}
+
+static bool is_open_loop(const struct scenario *scenario)
+{
+	return ((const struct workload_common *)scenario->workload.settings)->arrivals.plugin != NULL;
+}
+
+static bool is_closed_loop(const struct scenario *scenario)
+{
+	return !is_open_loop(scenario) && ((const struct app *)(const void *)scenario->workload.plugin)->has_clients;
+}
+
+/* A bundle costs as much CPU time as a single request. */
+static double n_bundled(const struct scenario *scenario)
+{
+	return (double)((const struct workload_common *)scenario->workload.settings)->bundle;
+}
+
+static double checks_per_s(const struct scenario *scenario)
+{
+	return number_at(scenario, "workload.websites") / number_at(scenario, "workload.interval");
+}
+
+/* 0: the rate is unknown. */
+static double items_per_s(const struct scenario *scenario)
+{
+	double per_s = fmax(number_at(scenario, "workload.arrivals.rate"), checks_per_s(scenario));
+	if (isnan(per_s)) {
+		per_s = STOP_ITEMS_DEFAULT / run_length_s(scenario, STOP_ITEMS_DEFAULT);
+	}
+	return isfinite(per_s) ? per_s : 0;
+}
+
+/* --- Changes during the run --- */
+
+struct changes {
+	double recovery_s;
+	double latest_s; /* that the run can afford */
+	double needed_s;
+};
+
+/* What begins for good is observed for as long as the time before it. */
+static void outlast(struct changes *changes, double at_s, bool begins)
+{
+	const double recovered_s = at_s + fmax(changes->recovery_s, RECOVERY_FRACTION * at_s);
+	if (at_s > 0 && at_s <= changes->latest_s) {
+		changes->needed_s = fmax(changes->needed_s, begins ? fmax(recovered_s, 2 * at_s) : recovered_s);
+	}
+}
+
+/* 0: the plugin has no such time, or it is `off`. */
+static double time_s(const struct plugin_value *value, const char *name)
+{
+	const struct param *param = param_find(value->plugin->params, name);
+	if (param == NULL || param->kind != PARAM_DURATION) {
+		return 0;
+	}
+	const sim_time time_ns = *(const sim_time *)(const void *)((const char *)value->settings + param->offset);
+	return time_ns == SIM_NEVER ? 0 : sim_time_to_s(time_ns);
+}
+
+/* Visits a plugin and those in its settings. Parameters declare their times with PARAM_BEGINS and PARAM_RAMP. */
+static void outlast_plugin(struct changes *changes, const struct plugin_value *value)
+{
+	if (value->plugin == NULL || value->settings == NULL || value->plugin->params == NULL) {
+		return;
+	}
+	outlast(changes, time_s(value, "until"), false);
+	for (const struct param *param = value->plugin->params; param->name != NULL; param++) {
+		const void *at = (const char *)value->settings + param->offset;
+		const bool begins = (param->flags & PARAM_BEGINS) != 0;
+		if ((param->flags & PARAM_RAMP) != 0) {
+			outlast(changes, time_s(value, "from") + time_s(value, param->name), false);
+		} else if (begins && param->kind == PARAM_DURATION) {
+			outlast(changes, time_s(value, param->name), true);
+		} else if (begins && param->kind == PARAM_DURATIONS) {
+			const struct time_list *list = at;
+			for (size_t i = 0; i < list->n; i++) {
+				outlast(changes, sim_time_to_s(list->times[i]), true);
+			}
+		} else if (begins && param->kind == PARAM_DURATION_RANGE) {
+			outlast(changes, sim_time_to_s(((const sim_time *)at)[0]), true);
+			outlast(changes, sim_time_to_s(((const sim_time *)at)[1]), false);
+		} else if (param->kind == PARAM_PLUGIN) {
+			outlast_plugin(changes, at);
+		}
+		const struct plugin_list *list = at;
+		for (size_t i = 0; param->kind == PARAM_PLUGINS && i < list->n; i++) {
+			outlast_plugin(changes, &list->values[i]);
+		}
+	}
+}
+
+static double timed_length_s(const struct scenario *scenario, const struct length_need *need)
+{
+	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
+	const sim_time timeout_ns = protocol_patience_of(protocol, scenario->protocol.settings).least_ns;
+	const double timeouts_s = timeout_ns == SIM_NEVER ? 0 : RECOVERY_TIMEOUTS * sim_time_to_s(timeout_ns);
+	struct changes changes = {.recovery_s = fmax(RECOVERY_S, fmax(need->steady_s, timeouts_s)),
+		/* `effect` disables a part by moving it to 10^9 s. */
+		.latest_s = fmin(TIMED_ITEMS_MAX * n_bundled(scenario) / need->per_s, 1e8)};
+	changes.recovery_s = fmin(changes.recovery_s, changes.latest_s);
+	outlast(&changes, sim_time_to_s(scenario->warmup_ns), true);
+	for (struct scenario_part part = {0}; part_next(scenario, &part);) {
+		outlast_plugin(&changes, &part.value);
+	}
+	for (size_t i = 0; i < scenario->faults.n; i++) {
+		const struct plugin_value *fault = &scenario->faults.values[i];
+		outlast(&changes, sim_time_to_s(((const struct fault_common *)fault->settings)->until_ns), false);
+		if (time_s(fault, "every") > 0 && time_s(fault, "until") == 0) {
+			outlast(&changes, time_s(fault, "from") + RECURRENCES * time_s(fault, "every"), false);
+		}
+	}
+	return changes.needed_s;
+}
+
+/* --- Lengths --- */
+
+static void allow_time(struct scenario *scenario, double time_s)
+{
+	const sim_time time_ns = (sim_time)ceil(fmin(time_s, 9e9)) * SIM_SECOND;
+	scenario->stop.time_ns = time_ns > scenario->stop.time_ns ? time_ns : scenario->stop.time_ns;
+}
+
+/* A table among the parameters of an arrival process has the time of each arrival. It is replayed to its end. */
+static bool replay_arrivals(struct scenario *scenario)
+{
+	const struct plugin_value *arrivals = &((const struct workload_common *)scenario->workload.settings)->arrivals;
+	const struct param *param = arrivals->plugin == NULL ? NULL : arrivals->plugin->params;
+	for (; param != NULL && param->name != NULL; param++) {
+		const struct csv_table *const *table = (const void *)((const char *)arrivals->settings + param->offset);
+		if (param->kind == PARAM_TABLE && *table != NULL && (*table)->n_rows > 0) {
+			const size_t n_rows = (*table)->n_rows;
+			scenario->stop.items = n_rows > STOP_ITEMS_DEFAULT ? (int64_t)n_rows : STOP_ITEMS_DEFAULT;
+			allow_time(scenario, 2 * (*table)->cells[n_rows - 1]);
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Jobs and checks of websites usually come too slowly for the default items. The default time is then their planned end,
+ * unless hardly any of them fit into it. */
+static void end_slow_items_by_time(struct scenario *scenario)
+{
+	const double per_s = plugin_declares(&scenario->workload, "offers jobs")
+		? number_at(scenario, "workload.arrivals.rate")
+		: checks_per_s(scenario);
+	if (per_s * DEFAULT_TIME_S >= SLOW_ITEMS_MIN && per_s * DEFAULT_TIME_S < STOP_ITEMS_DEFAULT) {
+		scenario->stop.items = INT64_MAX;
+	}
+}
+
+struct length_need length_need_of(struct scenario *scenario)
+{
+	struct length_need need = {.per_s = replay_arrivals(scenario) ? 0 : items_per_s(scenario)};
+	if (need.per_s == 0) {
+		return need;
+	}
+	end_slow_items_by_time(scenario);
+	if (is_closed_loop(scenario)) {
+		const struct workload_common *common = scenario->workload.settings;
+		const double n_items = STEADY_REQUESTS * (double)common->clients * (double)common->outstanding;
+		scenario->stop.items = (int64_t)fmax(
+			STOP_ITEMS_DEFAULT, fmin(n_items, fmin(STEADY_ITEMS_MAX * n_bundled(scenario), 4e9)));
+	}
+	need.usual_s = fmin((double)scenario->stop.items / need.per_s, DEFAULT_TIME_S / 2);
+	if (is_open_loop(scenario)) {
+		need.steady_s = STEADY_DELAYS * sim_time_to_s(scenario->shape.delay_p999_ns) +
+			STEADY_WAITS * run_planned_wait_s(scenario);
+		need.steady_s = fmin(
+			need.steady_s, fmin(DEFAULT_TIME_S / 2, STEADY_ITEMS_MAX * n_bundled(scenario) / need.per_s));
+	}
+	need.timed_s = timed_length_s(scenario, &need);
+	return need;
+}
+
+void length_need_add(struct length_need *all, const struct length_need *own)
+{
+	all->steady_s = fmax(all->steady_s, own->steady_s);
+	all->timed_s = fmax(all->timed_s, own->timed_s);
+	all->usual_s = fmax(all->usual_s, own->usual_s);
+	all->per_s = fmax(all->per_s, own->per_s);
+}
+
+/* The time for which items arrive. Without changes, a load is steady, so a high one need not last as long as a low one. */
+static double load_s(const struct length_need *all, const struct length_need *own, const struct scenario *scenario)
+{
+	const double n_most = STEADY_ITEMS_MAX * n_bundled(scenario);
+	if (all->timed_s == 0) {
+		return is_open_loop(scenario) ? fmin(all->steady_s, n_most / own->per_s) : 0;
+	}
+	const double shared_s = fmax(all->timed_s, fmin(fmax(all->steady_s, all->usual_s), n_most / all->per_s));
+	/* A change that only a much lower load can reach must not make this point take for ever. */
+	return fmin(shared_s, fmax(own->timed_s, 2 * TIMED_ITEMS_MAX * n_bundled(scenario) / own->per_s));
+}
+
+void length_need_meet(const struct length_need *all, const struct length_need *own, struct scenario *scenario)
+{
+	const double exact_s = own->per_s > 0 ? load_s(all, own, scenario) : 0;
+	if (exact_s == 0) {
+		return;
+	}
+	const double step_ns = exact_s < 1 ? 1e6 : 1e9, n_items = exact_s * own->per_s;
+	const sim_time load_ns = (sim_time)(step_ns * ceil(exact_s * 1e9 / step_ns - 1e-6));
+	struct stop_settings *stop = &scenario->stop;
+	allow_time(scenario, (stop->items == INT64_MAX && stop->arrivals_ns == SIM_NEVER ? 1 : 2) * exact_s);
+	if (is_closed_loop(scenario)) {
+		/* Its rate is only a guess, so the number of items guards against a much higher one. */
+		stop->items = (int64_t)fmin(4 * TIMED_ITEMS_MAX * n_bundled(scenario), 4e9);
+		stop->arrivals_ns = load_ns;
+	} else if (is_open_loop(scenario) && round(n_items) > STOP_ITEMS_DEFAULT) {
+		stop->items = INT64_MAX;
+		stop->arrivals_ns = load_ns;
+	} else if (round(n_items) > (double)stop->items) {
+		stop->items = (int64_t)ceil(n_items);
+	}
+}

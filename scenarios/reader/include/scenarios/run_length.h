@@ -1,0 +1,18 @@
+/* An estimate of how long the items of a run take, made before the run. */
+#ifndef SCENARIOS_RUN_LENGTH_H
+#define SCENARIOS_RUN_LENGTH_H
+
+struct scenario;
+struct training_work;
+
+/* The time until `n_items` have arrived, in s, whatever `stop` says. `n_items` may be infinite. For a closed loop, this is a
+ * rough guess from the network's delays. NaN: the workload sets its own pace, as a training run does. */
+double run_length_s(const struct scenario *scenario, double n_items);
+
+/* A rough guess of the rounds that a training run completes within the limits of `stop`. */
+double run_n_rounds(const struct scenario *scenario, const struct training_work *work);
+
+/* The time that the protocol waits on purpose between two instances, in s. */
+double run_planned_wait_s(const struct scenario *scenario);
+
+#endif

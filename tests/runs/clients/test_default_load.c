@@ -1,0 +1,143 @@
+/* The default length of a run and its default clients. All expected values follow from the scenario's numbers. */
+#include "study.h"
+
+#include <math.h>
+
+#define REQUESTS(more) "validators: 5\nprotocol: raft\nworkload: {kind: requests" more "}\n"
+
+static const struct stop_settings *stop_of(const struct study *study, size_t point)
+{
+	return &scenario_point(study->file, point)->stop;
+}
+
+/* 1,000 items would arrive in 125 ms, and the last of them would be answered 120 ms later. */
+TEST(a_high_load_reaches_a_steady_state)
+{
+	assert_run(run_text(REQUESTS(", arrivals: {kind: regular, rate: 8000 /s}") "network: {latency: 30 ms}\n"),
+		"completed", "throughput_per_s = 8000 +- 100");
+}
+
+/* Each of the 500 clients gets an answer every 40 ms. Two rounds would not show that. */
+TEST(each_client_of_a_closed_loop_sends_many_requests)
+{
+	assert_run(run_text(REQUESTS(", clients: 500")), "completed", "items = 10000, throughput_per_s = 12500 +- 250");
+}
+
+/* The requests of an outage are served afterwards, so the throughput is that of the arrivals. */
+TEST(the_load_outlasts_an_outage)
+{
+	assert_run(
+		run_text(REQUESTS(", arrivals: {kind: regular, rate: 200 /s}") "faults: [{kind: crash, nodes: [0, 1, 2], "
+																	   "from: 12 s, until: 40 s}]\n"),
+		"completed", "throughput_per_s = 200 +- 2, latency_max_s > 28");
+}
+
+TEST(a_closed_loop_reaches_a_late_fault)
+{
+	assert_run(run_text(REQUESTS("") "faults: [{kind: crash, nodes: leader, from: 700 s}]\n"), "completed",
+		"leader_changes = 1, simulated_s = 1400 +- 1");
+}
+
+/* A halted system must not look like one whose time has run out. */
+TEST(a_closed_loop_still_stalls)
+{
+	assert_run(
+		run_text(REQUESTS("") "faults: [{kind: crash, nodes: [0, 1, 2], from: 3 s}]\n"), "stalled", "items < 80");
+}
+
+/* Requests leave every 40 ms, so the last of 25 leaves at 0.96 s. */
+TEST(stop_arrivals_ends_a_closed_loop)
+{
+	assert_run(run_text(REQUESTS("") "stop: {arrivals: 0.99 s}\n"), "completed", "items = 25, decided = 25");
+}
+
+/* The ramp alone brings 400 /s * 30 s / 2 items. */
+TEST(a_ramp_reaches_its_end)
+{
+	assert_run(run_text(REQUESTS(", arrivals: {kind: ramp, end: 400 /s, over: 30 s}")), "completed",
+		"items > 6000, simulated_s > 30");
+}
+
+TEST(a_drift_is_observed_for_half_of_the_run)
+{
+	assert_run(run_text("validators: 4\nprotocol: none\nworkload: {kind: dimweight, arrivals: 50 /s}\n"
+						"predictor: {kind: linear, drift: {kind: jump, from: 45 s}}\n"),
+		"completed", "simulated_s = 90 +- 1");
+}
+
+TEST(a_training_run_lasts_until_its_stop_time)
+{
+	struct outcome *outcome = run_text("validators: 4\nprotocol: central\nworkload: fltrain\nstop: {time: 20 s}\n");
+	assert_kpis(outcome, "rounds > 200, training_s > 19.5");
+	outcome_close(outcome);
+}
+
+TEST(the_points_of_a_sweep_share_their_length)
+{
+	struct study *study = study_open(REQUESTS(", arrivals: 300 /s") "faults: [{kind: crash, nodes: [3]}]\n"
+																	"sweep: {faults.0.from: [1 s, 50 s], "
+																	"workload.arrivals.rate: [300 /s, 900 /s]}\n");
+	for (size_t point = 0; point < 4; point++) {
+		assert_int_equal(stop_of(study, point)->arrivals_ns, 100 * SIM_SECOND);
+	}
+	study_close(study);
+}
+
+TEST(an_explicit_length_stays)
+{
+	struct study *study = study_open(
+		REQUESTS("") "faults: [{kind: crash, nodes: [3], from: 900 s}]\nstop: {items: 7}\n");
+	assert_int_equal(stop_of(study, 0)->items, 7);
+	assert_int_equal(stop_of(study, 0)->arrivals_ns, SIM_NEVER);
+	study_close(study);
+}
+
+TEST(the_points_of_a_sweep_share_their_retransmissions)
+{
+	static const char *const sweeps[] = {"network.loss: [0, 0.1]", "network.loss: [0.1, 0.2]", "validators: [4, 7]"};
+	for (size_t i = 0; i < 3; i++) {
+		struct study *study = study_open(REQUESTS("") "sweep: {%s}\n", sweeps[i]);
+		for (size_t point = 0; point < 2; point++) {
+			assert_int_equal(scenario_point(study->file, point)->network.repetitions == REPETITIONS_ALWAYS, i == 0);
+		}
+		study_close(study);
+	}
+}
+
+/* A retransmission can overtake a late message, so a fault in the last moment would otherwise speed up the whole run. */
+TEST(an_idle_fault_changes_nothing_under_heavy_tails)
+{
+	double latencies_s[2];
+	for (size_t i = 0; i < 2; i++) {
+		struct outcome *outcome = run_text(
+			REQUESTS("") "network: {latency: {kind: lognormal, median: 5 ms, sigma: 1.4}}\n"
+						 "stop: {items: 200}\nfaults: [%s]\n",
+			i == 0 ? "" : "{kind: loss, probability: 0.5, from: 1000 s}");
+		latencies_s[i] = kpi(outcome, "latency_mean_s");
+		outcome_close(outcome);
+	}
+	assert_true(latencies_s[0] == latencies_s[1]);
+}
+
+/* Each item needs one update for each of the four other validators. */
+TEST(an_idle_coordinator_rarely_repeats_its_update)
+{
+	assert_run(run_text("validators: 5\nprotocol: central\nnetwork: {repetitions: always}\nstop: {items: 200}\n"
+						"workload: {kind: requests, arrivals: 1 /s}\n"),
+		"completed", "messages_per_item = 4 +- 0.3");
+}
+
+/* A quorum is in the leader's region, so only the third client has to wait for its round trip, of 119 ms. */
+TEST(the_default_clients_are_in_all_places)
+{
+	assert_run(run_text("validators: 3\nprotocol: raft\nstop: {items: 30}\nworkload: {kind: requests, arrivals: 1 /s}\n"
+						"network: {latency: {kind: regions, matrix: aws-bftsmart, place: [usw2, usw2, euw1]}}\n"),
+		"completed", "latency_mean_s = .04 +- .003");
+}
+
+TEST(the_default_clients_reveal_a_weak_isolation)
+{
+	assert_run(run_text("validators: 3\nprotocol: central\nstop: {items: 300}\n"
+						"workload: {kind: transactions, isolation: read-committed}\n"),
+		"", "anomalies > 0");
+}
