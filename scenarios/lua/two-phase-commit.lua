@@ -44,7 +44,7 @@ function start()
 end
 
 function request(transaction)
-  if busy[transaction] then return end
+  if self ~= 0 or busy[transaction] then return end -- a mempool offers its batches to all validators
   local instance = last + 1
   busy[transaction], prepared[instance], votes[instance] = true, transaction, {count = 0}
   propose(instance, transaction)

@@ -194,12 +194,13 @@ TEST(sources_may_differ_in_leading_zeros)
 TEST(a_walk_names_the_keys_of_its_pace_and_its_end)
 {
 	write_file("s.yaml",
-		"validators: 4\nprotocol: pbft\nworkload: {kind: readings, data: walk}\nfaults: [{kind: crash, nodes: [3], from: 1 s, until: 1200 s}]\n");
+		"validators: 4\nprotocol: pbft\nworkload: {kind: readings, data: walk}\nfaults: [{kind: crash, nodes: [3], from: 1 s, until: 9000000 s}]\n");
 	expect_note("--set stop.items=3 --set workload.arrivals=100/s", "workload.data.every", true);
 	expect_note("--set stop.items=3", "workload.data.every", false);
 	expect_note("", "default `stop.time` ends the run by 1000 s", true);
 	expect_note("--set workload=requests", "default `stop.time` ends the run by 600 s", true);
 	expect_note("--set 'faults=[]'", "each run ends after 1000 s", true);
+	expect_note("--set faults.0.until=1200s", "default `stop.time`", false);
 	expect_note("--set stop.time=5s", "default `stop.time`", false);
 	expect_note("--set faults.0.until=off", "default `stop.time`", false);
 }

@@ -107,7 +107,7 @@ TEST(the_summary_has_only_the_notes_and_violations_of_the_chosen_points)
 		0, "is unsafe");
 	expect(
 		"$SYNOD show s.h5 --summary --long --kpi mae,latency_mean_s -w 'attacks.0.nodes=[]' >said && ! grep -e 'is unsafe' -e 'the default' said && cat said",
-		0, "note: unanswered messages are retransmitted only");
+		0, "latency_mean");
 	expect("cat said", 0, "unsafe or unfinished runs occur at 2 of the others");
 	expect("cat said", 0, "0 supported, 0 undecided, 1 contradicted");
 	expect("! $SYNOD show s.h5 --notes --json | grep points=", 0, NULL);

@@ -563,7 +563,7 @@ TEST(exactly_once)
 								"workload: {kind: %s, client_timeout: 15 ms}\n";
 	for (int i = 0; i < 2; i++) {
 		char own[300];
-		snprintf(own, sizeof(own), text, i == 0 ? "requests" : "kv, reads: 0");
+		snprintf(own, sizeof(own), text, i == 0 ? "requests" : "kv, reads: 0, clients: 1");
 		struct fake fake = fake_make(READS_ORDERED, 1);
 		struct outcome *outcome = fake_run(&fake, own);
 		assert_verdict(outcome, "completed");
@@ -598,8 +598,9 @@ TEST(unsaid)
 /* Reads answered by one that hears of no put: what it says had been overwritten. */
 TEST(linearizability)
 {
-	const char *text = SCENARIO "stop: {items: 40}\nprotocol: central\nliveness_bound: 1 s\n"
-								"workload: {kind: kv, reads: 0.5, keys: 1, client_timeout: 20 s}\n";
+	const char *text = SCENARIO
+		"stop: {items: 40}\nprotocol: central\nliveness_bound: 1 s\n"
+		"workload: {kind: kv, reads: 0.5, keys: 1, clients: 1, conflict: 0, client_timeout: 20 s}\n";
 	struct fake fake = fake_make(READS_ALL, 1);
 	fake.reads_at = 8;
 	struct outcome *outcome = fake_run(&fake, text);
@@ -663,7 +664,7 @@ TEST(in_order_of_time)
 	fake.deaf = 8;
 	struct outcome *outcome = fake_run(&fake,
 		SCENARIO "stop: {items: 4000}\nprotocol: central\nliveness_after: 200 ms\n"
-				 "workload: {kind: kv, reads: 0.5, keys: 1, client_timeout: 20 s}\n"
+				 "workload: {kind: kv, reads: 0.5, keys: 1, clients: 1, conflict: 0, client_timeout: 20 s}\n"
 				 "faults: [{kind: crash, nodes: [0], from: 1 s}]\n");
 	assert_verdict(outcome, "unsafe");
 	assert_non_null(strstr(outcome->summary.verdict_reason, "linearizability broken"));

@@ -196,10 +196,11 @@ TEST(late_validators_cannot_tell)
 	for (size_t i = 0; i < sizeof(protocols) / sizeof(protocols[0]); i++) {
 		struct outcome *runs[2];
 		for (int keeps = 0; keeps < 2; keeps++) {
-			runs[keeps] = run_text("validators: 4\nprotocol: {kind: %s, batch: 2}\nstop: {items: 1200}\n"
-								   "network: {latency: {kind: lognormal, median: 2 ms, sigma: 1.2}}\n"
-								   "node: {receive: [10 us, 10 us, 10 us, 400 us]}\n"
-								   "workload: {kind: requests, clients: 3}\nrecord: [%s]\n",
+			runs[keeps] = run_text(
+				"validators: 4\nprotocol: {kind: %s, batch: 2}\nstop: {items: 1200}\n"
+				"network: {latency: {kind: lognormal, median: 2 ms, sigma: 1.2}, repetitions: with-faults}\n"
+				"node: {receive: [10 us, 10 us, 10 us, 400 us]}\n"
+				"workload: {kind: requests, clients: 3}\nrecord: [%s]\n",
 				protocols[i], keeps ? "decisions" : "");
 			assert_verdict(runs[keeps], "completed");
 		}

@@ -191,7 +191,7 @@ TEST(forgetting_among_many_forks)
 		for (int k = 0; k < 2; k++) {
 			outcomes[k] = run_text(
 				"validators: 3\nprotocol: {kind: %s, interval: 1 s, confirmations: 1}\n"
-				"network: {latency: {kind: lognormal, median: 1 s, sigma: 1.5}}\nstop: {time: 40000 s}\n"
+				"network: {latency: {kind: lognormal, median: 1 s, sigma: 1.5}, repetitions: with-faults}\nstop: {time: 40000 s}\n"
 				"workload: {kind: requests, clients: 30000, arrivals: {kind: poisson, rate: 0.01 /s}}\n"
 				"record: [%s]\n",
 				protocols[i], k == 0 ? "" : "decisions");
