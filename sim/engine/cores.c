@@ -52,8 +52,9 @@ sim_time cores_work(struct cores *cores, const struct node *node, sim_time cost_
 		return node->world->now;
 	}
 	sim_time start = cores_free_at(cores, node), *core = first_free_at(cores, node->world->now);
-	*core = sim_time_add(start, cost_ns);
-	cores->busy_ns = sim_time_add(cores->busy_ns, cost_ns);
+	const sim_time takes_ns = work_ns(node, start, cost_ns, 0);
+	*core = sim_time_add(start, takes_ns);
+	cores->busy_ns = sim_time_add(cores->busy_ns, takes_ns);
 	return *core;
 }
 
@@ -71,8 +72,9 @@ sim_time cores_share(struct cores *cores, const struct node *node, sim_time each
 			n_seen++;
 		}
 		sim_time *core = n_seen < cores->n ? &cores->free_at[n_seen] : first_free_at(cores, now);
-		sim_time cost_ns = times_or_never(each_ns, n_least + (i < n_larger));
-		*core = sim_time_add(*core > now ? *core : now, cost_ns);
+		const sim_time start = later_of(*core, now);
+		const sim_time cost_ns = work_ns(node, start, times_or_never(each_ns, n_least + (i < n_larger)), 0);
+		*core = sim_time_add(start, cost_ns);
 		cores->busy_ns = sim_time_add(cores->busy_ns, cost_ns);
 		end = *core > end ? *core : end;
 	}

@@ -8,7 +8,7 @@ void world_execute(struct world *world, uint32_t validator, uint32_t n_transacti
 	assert(validator < world->n_validators);
 	uint64_t n_requests = (uint64_t)n_transactions * (world->settings.bundle > 1 ? world->settings.bundle : 1);
 	sim_time cost_ns = times_or_never(world->ports[validator].costs->execute_ns, n_requests);
-	thread_work(&world->executors[validator], world->now, cost_ns);
+	thread_work(&world->executors[validator], &world->nodes[validator], world->now, cost_ns, 0);
 }
 
 /* Until the packet is sent, its message's `number` holds the number of its sender's crashes. */

@@ -57,7 +57,7 @@ sim_time worker_depart(struct node *node, const struct message *copy)
 	}
 	const struct port *port = &world->ports[node->id];
 	struct worker *worker = worker_at(world, node->id, message_worker(copy));
-	sim_time sent_at = thread_work(&worker->sends, world->now, port->costs->send_ns);
+	sim_time sent_at = thread_work(&worker->sends, node, world->now, port->costs->send_ns, 1);
 	sim_time takes_ns = card_transmit_ns(world, port, copy->size_bytes);
 	world->workers->bytes_sent[node->id] += copy->size_bytes;
 	worker->transmitted_ns = sim_time_add(worker->transmitted_ns, takes_ns);
@@ -76,7 +76,8 @@ static uint32_t n_cores_of(const struct port *port)
 static sim_time verified_at(struct world *world, uint32_t whom, const struct message *copy, sim_time received_ns)
 {
 	uint64_t n = 0;
-	if (!world->workers->has_requests(&world->nodes[whom], copy, &n)) {
+	struct node *node = &world->nodes[whom];
+	if (!world->workers->has_requests(node, copy, &n)) {
 		return received_ns;
 	}
 	const struct port *port = &world->ports[whom];
@@ -84,8 +85,9 @@ static sim_time verified_at(struct world *world, uint32_t whom, const struct mes
 	const uint64_t n_cores = n_cores_of(port);
 	const sim_time each_ns = world->workers->verifies_macs ? port->costs->mac_ns : port->costs->verify_client_ns;
 	const sim_time shared_at = thread_work(
-		&worker->verifies, received_ns, delay_of((double)each_ns * (double)n / (double)n_cores));
-	const sim_time alone_at = sim_time_add(received_ns, times_or_never(each_ns, (n + n_cores - 1) / n_cores));
+		&worker->verifies, node, received_ns, delay_of((double)each_ns * (double)n / (double)n_cores), 0);
+	const sim_time alone_ns = times_or_never(each_ns, (n + n_cores - 1) / n_cores);
+	const sim_time alone_at = sim_time_add(received_ns, work_ns(node, received_ns, alone_ns, 0));
 	worker->verified_at = later_of(worker->verified_at, later_of(shared_at, alone_at));
 	return worker->verified_at;
 }
@@ -101,7 +103,8 @@ static sim_time received_at(struct world *world, uint32_t whom, const struct mes
 																: 0;
 		at = card_book(world, &worker->card, &worker->ingress_until, at - sent_for_ns, wire_ns(port, copy->size_bytes));
 	}
-	at = thread_work(&worker->receives, at, receive_ns(world, port->costs, copy));
+	at = thread_work(
+		&worker->receives, &world->nodes[whom], at, receive_ns(world, port->costs, copy), message_weight(world, copy));
 	return world->workers->has_requests == NULL ? at : verified_at(world, whom, copy, at);
 }
 

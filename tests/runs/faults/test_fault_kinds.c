@@ -158,11 +158,29 @@ TEST(all_kinds)
 	}
 }
 
-/* Work that the coordinator begins during the fault ends long after it. That is no stall. */
-TEST(slow_work_outlasts_its_fault)
+/* The coordinator needs 40 s to receive the request, and is still sending the first copy when the fault ends at 50 s. The rest
+ * of its work then takes no time. */
+TEST(slow_work_ends_with_its_fault)
 {
 	assert_run(run_text("validators: 4\nprotocol: central\nnetwork: {latency: 10 ms}\nstop: {items: 2}\n"
 						"workload: {kind: requests, clients: 1, client_timeout: off}\n"
 						"faults: [{kind: slow-node, nodes: [0], delay: 40 s, until: 50 s}]\n"),
-		"completed", "decided = 2, latency_max_s > 150");
+		"completed", "decided = 2, latency_max_s > 50, latency_max_s < 50.05");
+}
+
+/* During the fault, a signature or an execution would take 10 s. The 20 requests that arrive at 1 s need 1 ms for each such
+ * step at the normal speed, so all are answered soon after the fault has ended at 3 s. */
+TEST(queued_work_speeds_up_when_the_fault_ends)
+{
+	static const char *const machines[] = {"node: {verify: 1 ms}", "node: {verify: 1 ms, cores: 4}",
+		"node: {sign: 1 ms, cores: 2}", "node: {execute: 1 ms}", "node: {receive: 1 ms}\nmempool: batches",
+		"node: {verify: 1 ms, cores: 2}\nmempool: batches"};
+	for (size_t i = 0; i < sizeof(machines) / sizeof(machines[0]); i++) {
+		assert_run(
+			run_text("validators: 4\nprotocol: {kind: tendermint, timeout_propose: 900 s}\n%s\nstop: {items: 20}\n"
+					 "workload: {kind: requests, client_timeout: off, arrivals: {kind: burst, size: 20, every: 1 s}}\n"
+					 "faults: [{kind: slow-node, nodes: [0, 1, 2, 3], factor: 10000, until: 3 s}]\n",
+				machines[i]),
+			"completed", "latency_mean_s > 2, latency_max_s < 2.5");
+	}
 }
