@@ -106,3 +106,15 @@ TEST(votes_follow_the_topology_by_default)
 		}
 	}
 }
+
+/* Validator 2 forwards a request to the leader through validator 1. Each network interface needs 0.1 s for it, so the relay
+ * sends it from 0.21 s to 0.31 s. Nobody retransmits. */
+TEST(a_crash_loses_the_copies_that_have_not_left_a_relay)
+{
+#define RELAY_CRASHES \
+	"validators: 5\nprotocol: {kind: raft, forward: on, retransmit: off}\nstop: {items: 1, time: 3 s}\n" \
+	"network: {topology: ring, gossip: flood, latency: 10 ms, bandwidth: 8 Mbit/s, clients: {beside: [2]}}\n" \
+	"workload: {kind: requests, size: 100 kB, client_timeout: off}\nfaults: [{kind: crash, nodes: [1], from: %s}]\n"
+	assert_run(run_text(RELAY_CRASHES, "0.3 s"), "limit", "decided = 0");
+	assert_run(run_text(RELAY_CRASHES, "0.315 s"), "completed", "decided = 1");
+}
