@@ -78,6 +78,7 @@ struct watch {
 		uint64_t committed;    /* the last instance that it has committed */
 		uint64_t
 			recovers_with;     /* the first instance that nobody had executed at its restart; 0: it has not restarted */
+		sim_time restarted_at; /* its latest restart; 0: none */
 		struct signer *signer; /* its votes: slashing.c. NULL: none reported */
 		bool slashable;        /* it has signed contradictory votes */
 	} * reported;              /* by validator */
@@ -158,6 +159,11 @@ void watch_gossip_repeated(struct node *);
 void watch_state_lost(struct node *);
 void watch_crashed(struct lab *lab, struct node *node);
 void watch_restarted(struct lab *lab, struct node *node);
+/* For a validator that is up: has it run without a crash since this time? */
+static inline bool watch_is_up_since(const struct lab *lab, uint32_t validator, sim_time since_ns)
+{
+	return lab->watch->reported[validator].restarted_at <= since_ns;
+}
 /* slashing.c: a validator has reported a signed vote. */
 void slashing_signed(struct node *node, uint32_t signer_id, uint64_t source, uint64_t target, uint64_t says);
 /* `detail` must live as long as the run. */

@@ -25,8 +25,8 @@ const struct kpi_table pbft_kpis[] = {
 				{KPI(VALUE, "fast_commits", "instances committed fast", fast_commits), .covers = COVERS_ALL,
 					.more_is_better = true,
 					.help =
-						"number of instances committed on the fast path, averaged over the honest validators that are still "
-						"running"},
+						"number of instances committed on the fast path, averaged over the honest validators that have never "
+						"crashed"},
 				{0}},
 		.view = VIEW_HONEST,
 		.everywhere = true,

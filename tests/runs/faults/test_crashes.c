@@ -447,3 +447,12 @@ TEST(a_crash_loses_the_batches_that_have_not_left_a_worker)
 		outcome_close(outcome);
 	}
 }
+
+/* Every validator is down for a moment before the only request arrives. PBFT's primary commits after three delays. */
+TEST(restarted_proposers_count_in_the_time_to_commit)
+{
+	assert_run(run_text("validators: 4\nprotocol: pbft\nnetwork: {latency: 7 ms}\nstop: {items: 1}\n"
+						"workload: {kind: requests, arrivals: {kind: burst, size: 1, every: 5 s}}\n"
+						"faults: [{kind: crash, nodes: [0, 1, 2, 3], from: 1 s, lasts: 1 s}]\n"),
+		"completed", "proposer_commit_mean_s = .021 +- 1e-9");
+}
