@@ -222,6 +222,7 @@ extern const struct kpi_table nakamoto_kpis[];
 double nakamoto_stale_rate(const struct measured *run);
 double nakamoto_growth(const struct measured *run);
 void nakamoto_count_blocks(const struct measured *run, uint64_t *n_found, uint64_t *n_kept);
+uint64_t nakamoto_chain_length(const struct measured *run);
 
 /* message_fields.c. Blocks are shared by all nodes and never change. */
 #define NAKAMOTO_ID MESSAGE_FIELD("block", FIELD_DIGEST, digest)
@@ -264,6 +265,6 @@ extern const struct protocol_words nakamoto_words;
 	.faulty_rule = "n > 2f", .patience = nakamoto_patience, .reply_quorum = solo_reply_quorum, \
 	.receive = nakamoto_receive, .view = solo_view, .leader = solo_leader, .expect = nakamoto_expect, \
 	.settled = nakamoto_settled, .settles_for_good = true, .forgets_batches = true, \
-	.count_blocks = nakamoto_count_blocks
+	.count_blocks = nakamoto_count_blocks, .chain_length = nakamoto_chain_length
 
 #endif

@@ -68,6 +68,11 @@ static double double_spent(const struct measured *run)
 	return n_tried == 0 ? (double)NAN : (double)n_won / (double)n_tried;
 }
 
+uint64_t nakamoto_chain_length(const struct measured *run)
+{
+	return end_of(run)->height;
+}
+
 double nakamoto_growth(const struct measured *run)
 {
 	sim_time now = node_now(&run->nodes[0]);

@@ -75,3 +75,12 @@ TEST(votes_set_the_pace_of_monadbft)
 				   "{kind: crash, nodes: [5, 6], from: 30 s}, {kind: crash, nodes: [0], from: 40.1 s, until: 40.15 s}"),
 		"completed", "instances > 115, safety_violations = 0, outage_max_s < 6");
 }
+
+/* Each block goes to the three other validators, and in Gasper each validator also sends one vote to them in an epoch of
+ * four slots. The run is so short that a large part of the chain is not final. */
+TEST(blocks_that_are_not_final_count_as_instances)
+{
+#define SHORT_CHAIN "validators: 4\nprotocol: %s\nworkload: {kind: requests, arrivals: 1 /min}\nstop: {time: 250 s}\n"
+	assert_run(run_text(SHORT_CHAIN, "{kind: authority, interval: 12 s}"), "completed", "messages_per_instance = 3");
+	assert_run(run_text(SHORT_CHAIN, "{kind: gasper, slots: 4}"), "completed", "messages_per_instance = 6 +- .2");
+}
