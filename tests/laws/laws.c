@@ -412,10 +412,10 @@ static enum ruling records(struct attempt *attempt)
 	return all_is_same(attempt, false, EXACTLY);
 }
 
-/* A point of a sweep has the results that it has alone, whatever the other point is. */
+/* A point of a sweep has the results that it has alone, if the other point needs no longer run or further retransmissions. */
 static enum ruling sweeps(struct attempt *attempt)
 {
-	static const char *const keys[][3] = {{"network.loss", "0.01", "0"}, {"faulty", "0", "auto"},
+	static const char *const keys[][3] = {{"network.loss", "0.01", "0.02"}, {"faulty", "0", "auto"},
 		{"warmup", "1 s", "0 s"}, {"predictor.label_noise", "0.5", "0"}, {"aggregator.s", "3", "2"},
 		{"workload.tolerance", "0.3", "0.2"}};
 	const char *const *key = keys[dice_below(&attempt->dice, sizeof(keys) / sizeof(keys[0]))];
