@@ -71,7 +71,7 @@ static const char skipped_leaders[] =
 	"network: {latency: 10 ms}\n"
 	"workload: {kind: kv, clients: 2, conflict: 1, arrivals: {kind: poisson, rate: 20.7 /s}}\n"
 	"stop: {items: 51}\n"
-	"seed: 41\n"
+	"seed: 171\n"
 	"liveness_bound: 150 s\n"
 	"faults:\n"
 	"  - {kind: slow-node, delay: 84 ms, nodes: [0, 1], from: 2083 ms, until: 2267 ms}\n"
