@@ -41,7 +41,7 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 		.truth = real_nan(),
 		.value = real_nan(),
 	};
-	if (items->n > items->max && lab->app->has_clients && lab->app->planned_wait_ns != NULL) {
+	if (items->n > items->max && lab->app->reads_at_end) {
 		items->load_accepted = items->n_checks++ == 0 ? items->last_acceptance : items->load_accepted;
 	} else {
 		items->last_arrival = lab->world.now;
@@ -135,12 +135,41 @@ double items_never_arrived(const struct lab *lab)
 		: fmin(most, n * (double)(end - future.next_arrival) / (double)(at - future.next_arrival));
 }
 
+/* Do the application's final reads follow `stop.time`? If that time cuts `stop.items` short, it is a limit instead. */
+static bool reads_after_time(const struct lab *lab)
+{
+	const struct stop_settings *stop = &lab->scenario->stop;
+	return lab->app->reads_at_end && lab->ending.n_holds > 0 && stop->time_ns != SIM_NEVER && stop->items == INT64_MAX;
+}
+
+/* `stop.time` ends the load. The application begins its final reads at an answer, so a closed loop whose clients are all pausing
+ * may send one more request. */
+static void on_end_of_load(struct world *world, void *context, uint64_t argument)
+{
+	const struct lab *lab = context;
+	struct items *items = lab->items;
+	items->n_in_time = items->n_checks == 0 ? items->n_accepted : 0;
+	if (lab->common->arrivals.plugin == NULL) {
+		items->max = items->n + (items->n_accepted == items->n);
+		items->arrivals_over = items->n >= items->max;
+	}
+}
+
+static void plan_final_reads(struct lab *lab)
+{
+	if (!lab->items->arrivals_over && reads_after_time(lab)) {
+		verdict_await_reads(lab);
+		world_call_at(&lab->world, lab->scenario->stop.time_ns, on_end_of_load, lab, 0);
+	}
+}
+
 static void schedule_arrival(struct lab *lab)
 {
 	const struct arrivals_so_far *so_far = &lab->items->so_far;
 	const struct stop_settings *stop = &lab->scenario->stop;
 	sim_time at = lab->items->next_arrival = draw_arrival(lab, lab->items, lab->world.now);
 	bool stopped = stop->arrivals_ns < stop->time_ns && at >= stop->arrivals_ns;
+	stopped |= at >= stop->time_ns && lab->items->n > 0 && reads_after_time(lab);
 	if (stopped || (so_far->over && stop->items != INT64_MAX)) {
 		lab->items->max = lab->items->n;
 		measure_end_of_arrivals(lab);
@@ -193,12 +222,14 @@ void items_start(struct lab *lab)
 	}
 	if (lab->common->arrivals.plugin != NULL) {
 		schedule_arrival(lab);
+		plan_final_reads(lab);
 		check_completion(lab); /* the first arrival may come after the end */
 		return;
 	}
 	if (lab->scenario->stop.arrivals_ns < lab->scenario->stop.time_ns) {
 		world_call_at(&lab->world, lab->scenario->stop.arrivals_ns, on_end_of_requests, lab, 0);
 	}
+	plan_final_reads(lab);
 	for (int64_t k = 0; k < lab->common->outstanding / lab->common->bundle; k++) {
 		for (int64_t c = 0; c < lab->common->clients && lab->items->n < lab->items->max; c++) {
 			item_arrives(lab, nth_client(lab, (uint64_t)c));

@@ -269,4 +269,5 @@ const struct app app_broadcast = {
 	.kpis = kpis,
 	.report = report,
 	.planned_wait_ns = planned_wait,
+	.reads_at_end = true,
 };

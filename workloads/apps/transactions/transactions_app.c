@@ -200,6 +200,7 @@ const struct app app_transactions = {
 	.commands = commands,
 	.rejects = rejects,
 	.has_clients = true,
+	.reads_at_end = true,
 	.shared_size = sizeof(struct txn_shared),
 	.replica_size = sizeof(struct txn_replica),
 	.undo_size = sizeof(struct undo),
