@@ -11,8 +11,11 @@
 /* `settings`: the struct, with a member int64_t batch. `where`: "an instance", "a block". */
 #define BATCH_PARAM(settings, most, where) \
 	{ \
-		PARAM(INT, "batch", settings, batch), RANGE(1, (most)), .fallback = "400", .unit = "transactions", \
-																.help = "maximum number of transactions in " where \
+		PARAM(INT, "batch", settings, batch), RANGE(1, (most)), \
+			.fallback = "400", .unit = "transactions", \
+			.help = \
+				"maximum number of transactions in " where \
+				". synod raises the default if the load needs more, and lowers it on slow links if the load needs less" \
 	}
 
 /* The time after which a view, a round or a leader without progress is given up: 20 one-way delays, at least 1 s. */

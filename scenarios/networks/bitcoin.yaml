@@ -29,6 +29,7 @@ validators: 20000   # `synod new` writes 2000
 protocol:
   kind: nakamoto
   interval: 10 min
+  batch: 400
   power: {kind: zipf, exponent: 1.35}
 network:
   topology: {kind: random-regular, degree: 16}

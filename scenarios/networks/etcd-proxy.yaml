@@ -8,7 +8,7 @@
 title: Raft in the cases in which etcd was measured
 x-requests: &requests {kind: requests}
 validators: 3
-protocol: {kind: raft, forward: on, heartbeat: 200 ms, election_timeout: [2 s, 4 s]}
+protocol: {kind: raft, batch: 400, forward: on, heartbeat: 200 ms, election_timeout: [2 s, 4 s]}
 network: {latency: 100 ms, transport: tcp, repetitions: always}
 record: [transactions]
 zip:

@@ -14,7 +14,7 @@ title: Raft in one data centre, as etcd uses it
 stop: {time: 5 s}
 warmup: 1 s
 validators: 3
-protocol: {kind: raft, forward: on, heartbeat: 100 ms, election_timeout: [1 s, 2 s], write_delay: 1 ms}
+protocol: {kind: raft, batch: 400, forward: on, heartbeat: 100 ms, election_timeout: [1 s, 2 s], write_delay: 1 ms}
 node: {like: server}
 network: {latency: 150 us, transport: tcp}
 workload: {kind: kv, clients: 1, conflict: 0, reads: 0, size: 264 B}

@@ -8,7 +8,7 @@ title: Raft across three cloud regions
 stop: {time: 20 s}
 warmup: 1 s
 validators: 3
-protocol: {kind: raft, write_delay: 1 ms}
+protocol: {kind: raft, batch: 400, write_delay: 1 ms}
 node: {like: server}
 network:
   latency: {kind: regions, matrix: azure, place: [east-us, west-us, germany-west-central]}

@@ -18,7 +18,7 @@ network: {latency: {kind: lognormal, median: 5 ms, sigma: 0.25}}
 node: {crypto: ed25519, send: 2 us, receive: 2 us}
 workload: {kind: requests, clients: 10, size: 200 B, arrivals: {kind: poisson, rate: 1000 /s}}
 sweep:
-  protocol: [raft, pbft, tendermint, {kind: tendermint, batch: 4096}]
+  protocol: [raft, pbft, {kind: tendermint, batch: 400}, {kind: tendermint, batch: 4096}]
   workload.arrivals:
     - {kind: poisson, rate: 1000 /s}
     - {kind: burst, size: 5000, every: 5 s}
@@ -39,4 +39,4 @@ claims:
   - says: Larger batches help Tendermint in a burst.
     that: latency_p99_s lower
     where: ["protocol={kind: tendermint, batch: 4096}", workload.arrivals=burst]
-    than: [protocol=tendermint]
+    than: ["protocol={kind: tendermint, batch: 400}"]

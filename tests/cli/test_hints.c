@@ -134,7 +134,7 @@ TEST(folders_are_made_and_names_respelled)
 TEST(an_outage_by_the_default_client_timeout_is_noted)
 {
 	expect(CRASH "--set protocol=raft", 0, "default `workload.client_timeout` (500 ms)");
-	expect(CRASH "--set protocol.view_timeout='100 ms'", 0, "the default `workload.client_timeout`");
+	expect(CRASH "--set protocol.view_timeout='1 s'", 0, "default `workload.client_timeout`");
 	expect(CRASH "--set protocol=raft --set workload.client_timeout='500 ms' 2>&1 | grep -c client_timeout", 1, "0");
 }
 

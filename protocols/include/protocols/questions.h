@@ -26,6 +26,10 @@
 struct protocol_traits protocol_traits_of(const struct plugin_value *protocol);
 /* The parameter that sets the trait `batch`, a whole or a real number; NULL: there is none. */
 const struct param *protocol_batch_param(const struct plugin_value *protocol);
+/* The value of that parameter, or else the trait `batch`. Unlike a script's traits, it is known before `finish`. */
+double protocol_batch_of(const struct plugin_value *protocol);
+/* The default time after which a leader without progress is replaced. */
+sim_time protocol_usual_timeout_ns(const struct shape *shape);
 struct protocol_theory protocol_theory_of(
 	const struct plugin_value *protocol, uint32_t n_validators, uint32_t n_faulty);
 

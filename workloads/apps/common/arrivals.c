@@ -42,6 +42,11 @@ static sim_time regular_gap(const void *settings, struct arrivals_so_far *so_far
 	return gap_from_s(1.0 / steady->rate);
 }
 
+static double steady_peak(const void *settings, double span_s)
+{
+	return ((const struct steady *)settings)->rate;
+}
+
 static const struct param steady_params[] = {
 	{PARAM(RATE, "rate", struct steady, rate), .flags = PARAM_EXCLUDE_MIN, .max = RATE_MAX, .fallback = "100 /s",
 		.unit = "1/s", .help = "mean arrivals per second"},
@@ -57,6 +62,7 @@ static const struct arrival_process poisson = {
 	.gap = poisson_gap,
 	.memoryless = true,
 	.gaps = poisson_gaps,
+	.peak_rate = steady_peak,
 };
 
 static const struct arrival_process regular = {
@@ -65,6 +71,7 @@ static const struct arrival_process regular = {
 		.params = steady_params,
 		.settings_size = sizeof(struct steady)},
 	.gap = regular_gap,
+	.peak_rate = steady_peak,
 };
 
 /* --- Bursts --- */
@@ -80,6 +87,12 @@ static sim_time burst_gap(const void *settings, struct arrivals_so_far *so_far, 
 	return so_far->n % (uint64_t)burst->size == 0 ? burst->every_ns : 0;
 }
 
+static double burst_peak(const void *settings, double span_s)
+{
+	const struct burst *burst = settings;
+	return (double)burst->size / fmin(sim_time_to_s(burst->every_ns), span_s);
+}
+
 static const struct arrival_process burst = {
 	.plugin = {.name = "burst",
 		.summary = "bursts at equal intervals",
@@ -90,6 +103,7 @@ static const struct arrival_process burst = {
 			PARAM_END},
 		.settings_size = sizeof(struct burst)},
 	.gap = burst_gap,
+	.peak_rate = burst_peak,
 };
 
 /* --- A rate that changes steadily --- */
@@ -117,6 +131,12 @@ static sim_time ramp_gap(const void *settings, struct arrivals_so_far *so_far, s
 	return gap_from_s(2 * wanted / (rate + sqrt(fmax(0, rate * rate + 2 * slope * wanted))));
 }
 
+static double ramp_peak(const void *settings, double span_s)
+{
+	const struct ramp *ramp = settings;
+	return fmax(ramp->start, ramp->end);
+}
+
 static const struct arrival_process ramp = {
 	.plugin = {.name = "ramp",
 		.summary = "Poisson process whose rate changes linearly, then stays constant",
@@ -129,6 +149,7 @@ static const struct arrival_process ramp = {
 			PARAM_END},
 		.settings_size = sizeof(struct ramp)},
 	.gap = ramp_gap,
+	.peak_rate = ramp_peak,
 };
 
 /* --- Two rates by chance --- */
@@ -162,6 +183,12 @@ static sim_time mmpp_gap(const void *settings, struct arrivals_so_far *so_far, s
 	}
 }
 
+static double mmpp_peak(const void *settings, double span_s)
+{
+	const struct mmpp *mmpp = settings;
+	return fmax(mmpp->low, mmpp->high);
+}
+
 static const struct arrival_process mmpp = {
 	.plugin = {.name = "mmpp",
 		.summary = "Poisson process that switches at random between a low and a high rate (Markov-modulated)",
@@ -179,6 +206,7 @@ static const struct arrival_process mmpp = {
 			PARAM_END},
 		.settings_size = sizeof(struct mmpp)},
 	.gap = mmpp_gap,
+	.peak_rate = mmpp_peak,
 };
 
 /* --- As recorded --- */
@@ -218,6 +246,19 @@ static bool trace_finish(void *settings, const struct shape *shape, const char *
 	return true;
 }
 
+static double trace_peak(const void *settings, double span_s)
+{
+	const struct csv_table *times = ((const struct recorded *)settings)->times;
+	size_t most = 0;
+	for (size_t first = 0, last = 0; times != NULL && last < times->n_rows; last++) {
+		while (times->cells[last] - times->cells[first] > span_s) {
+			first++;
+		}
+		most = last + 1 - first > most ? last + 1 - first : most;
+	}
+	return (double)most / span_s;
+}
+
 static const struct arrival_process trace = {
 	.plugin = {.name = "trace",
 		.summary = "arrival times are read from a file",
@@ -232,6 +273,7 @@ static const struct arrival_process trace = {
 		.settings_size = sizeof(struct recorded),
 		.finish = trace_finish},
 	.gap = trace_gap,
+	.peak_rate = trace_peak,
 };
 
 static const struct plugin *const arrivals[] = {

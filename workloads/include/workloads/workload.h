@@ -91,6 +91,9 @@ struct arrival_process {
 	bool memoryless; /* the waiting time does not depend on the past, and may be drawn anew at any time */
 	/* The sum of n gaps, in one draw. NULL: `gap` is called n times. */
 	sim_time (*gaps)(const void *settings, uint64_t n, struct random_stream *stream);
+	/* The expected arrivals per second during the busiest `span_s` seconds, to which the default batch is fitted. NULL: the
+	 * rate is not known. */
+	double (*peak_rate)(const void *settings, double span_s);
 };
 
 extern const struct registry workload_registry;

@@ -1,0 +1,96 @@
+/* The default batch, the default timeouts and the end of a run must not hide what a scenario studies. */
+#include "study.h"
+
+/* Four copies of a request take 32 ms, so the load uses half of the leader's link. An outage of a few seconds leaves a backlog
+ * that the other half clears long before the end. Timeouts for batches of 4 MiB would be above 16 s. */
+TEST(timeouts_follow_a_light_load_on_slow_links)
+{
+	static const char *const protocols[] = {"raft", "pbft"};
+	for (size_t i = 0; i < 2; i++) {
+		assert_run(run_text("validators: 5\nprotocol: %s\nnetwork: {bandwidth: 20 Mbit/s}\nstop: {time: 40 s}\n"
+							"workload: {kind: requests, size: 20 kB, arrivals: {kind: regular, rate: 15 /s}}\n"
+							"faults: [{kind: crash, nodes: leader, from: 5 s}]\n",
+					   protocols[i]),
+			"completed", "outage_max_s < 5, throughput_per_s = 15 +- .2");
+	}
+}
+
+/* A request waits for at most one instance, and is decided in the next. An instance of Tendermint takes three delays, and the
+ * client adds two, so 0.8 s are the limit. Batches of 400 would serve only 1,333 requests per second. */
+TEST(the_default_batch_holds_the_load)
+{
+	static const char *const loads[] = {"arrivals: 3000 /s", "arrivals: {kind: burst, size: 1500, every: 1 s}",
+		"arrivals: {kind: ramp, start: 3000 /s, end: 100 /s, over: 3 s}", "outstanding: 2000"};
+	for (size_t i = 0; i < 4; i++) {
+		assert_run(run_text("validators: 4\nprotocol: tendermint\nnetwork: {latency: 100 ms}\nstop: {time: 3 s}\n"
+							"workload: {kind: requests, clients: 1, %s}\n",
+					   loads[i]),
+			"completed", "latency_max_s < .801");
+	}
+}
+
+/* The client asks after half of the view timeout, and the backups then wait for all of it: 120 ms, and a few delays. */
+TEST(a_short_view_timeout_shows_in_the_outage)
+{
+	static const char *const text =
+		"validators: 4\nprotocol: {kind: pbft, view_timeout: 80 ms}\nnetwork: {latency: 1 ms}\nstop: {time: 2 s}\n"
+		"workload: {kind: requests, clients: 1, client_timeout: %s}\nfaults: [{kind: crash, nodes: leader, from: 0.5 s}]\n";
+	assert_run(run_text(text, "auto"), "completed", "outage_max_s = .13 +- .01");
+	assert_run(run_text(text, "500 ms"), "completed", "outage_max_s = .59 +- .01");
+}
+
+/* The followers elect a leader within 120 ms, and the client asks at least every 50 ms. */
+TEST(a_short_election_timeout_shows_in_the_outage)
+{
+	assert_run(
+		run_text(
+			"validators: 3\nprotocol: {kind: raft, election_timeout: [80 ms, 120 ms]}\nstop: {time: 2 s}\n"
+			"network: {latency: 1 ms}\nworkload: {kind: requests, clients: 1, arrivals: {kind: regular, rate: 50 /s}}\n"
+			"faults: [{kind: crash, nodes: leader, from: 0.51 s}]\n"),
+		"completed", "outage_max_s < .25");
+}
+
+/* A leader that keeps replying gets no early retransmissions, however long its queue is. */
+TEST(a_short_election_timeout_adds_no_load)
+{
+	static const char *const text =
+		"validators: 3\nprotocol: {kind: raft, election_timeout: [150 ms, 300 ms]}\nstop: {time: 3 s}\n"
+		"network: {latency: 1 ms}\nnode: {receive: 1 ms}\n"
+		"workload: {kind: requests, clients: 1, arrivals: 1100 /s, client_timeout: %s}\n";
+	struct outcome *early = run_text(text, "auto"), *late = run_text(text, "500 ms");
+	assert_true(kpi(early, "throughput_per_s") > .97 * kpi(late, "throughput_per_s"));
+	outcome_close(early);
+	outcome_close(late);
+}
+
+/* Validator 2 never hears of the others' numbers, and they never hear of its own. Each of the three clients broadcasts ten, so
+ * the reads miss 10 + 10 + 20. */
+TEST(final_reads_follow_the_end_of_the_time)
+{
+	static const char *const text =
+		"validators: 3\nprotocol: none\nstop: {time: 3.05 s}\nworkload: {kind: broadcast, clients: 3%s}\n"
+		"faults: [{kind: partition, groups: [[0, 1], [2]]}]\n";
+	struct outcome *open = run_text(text, ", arrivals: {kind: regular, rate: 10 /s}");
+	assert_kpis(open, "undelivered = 40, throughput_per_s = 10 +- .2");
+	outcome_close(open);
+	/* A request takes two delays of 10 ms, so each client begins 153. */
+	struct outcome *closed = run_text(text, "");
+	assert_kpis(closed, "undelivered = 612, throughput_per_s = 150 +- 1");
+	outcome_close(closed);
+}
+
+/* A validator sends 200 replies of 128 B in each round, which take 102 ms. If a proposal waited behind them, a round would take
+ * that long in addition to its three delays. */
+TEST(a_proposal_does_not_wait_behind_replies)
+{
+	static const char *const protocols[] = {"tendermint", "qbft"};
+	for (size_t i = 0; i < 2; i++) {
+		struct outcome *outcome = run_text(
+			"validators: 4\nprotocol: {kind: %s, batch: 200}\nstop: {time: 30 s}\nnetwork: {latency: 150 ms, bandwidth: 2 Mbit/s}\n"
+			"workload: {kind: requests, clients: 4, outstanding: 150, client_timeout: off}\n",
+			protocols[i]);
+		const double copy_s = 200 * 40 * 8 / 2e6; /* of the proposal */
+		assert_true(30 / kpi(outcome, "instances") < 3 * .15 + 4 * copy_s + .03);
+		outcome_close(outcome);
+	}
+}
