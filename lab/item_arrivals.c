@@ -142,16 +142,13 @@ static bool reads_after_time(const struct lab *lab)
 	return lab->app->reads_at_end && lab->ending.n_holds > 0 && stop->time_ns != SIM_NEVER && stop->items == INT64_MAX;
 }
 
-/* `stop.time` ends the load. The application begins its final reads at an answer, so a closed loop whose clients are all pausing
- * may send one more request. */
+/* `stop.time` ends the load. */
 static void on_end_of_load(struct world *world, void *context, uint64_t argument)
 {
-	const struct lab *lab = context;
-	struct items *items = lab->items;
-	items->n_in_time = items->n_checks == 0 ? items->n_accepted : 0;
+	struct lab *lab = context;
+	lab->items->n_in_time = lab->items->n_checks == 0 ? lab->items->n_accepted : 0;
 	if (lab->common->arrivals.plugin == NULL) {
-		items->max = items->n + (items->n_accepted == items->n);
-		items->arrivals_over = items->n >= items->max;
+		on_end_of_requests(world, lab, 0);
 	}
 }
 
@@ -253,9 +250,11 @@ static void on_end_of_requests(struct world *world, void *context, uint64_t argu
 {
 	struct lab *lab = context;
 	if (!lab->items->arrivals_over && lab->items->n_checks == 0) {
-		lab->items->max = lab->items->n;
+		/* Final reads begin at an answer, so clients that are all pausing may send one more request. */
+		const bool needs_answer = lab->app->reads_at_end && lab->items->n_accepted == lab->items->n;
+		lab->items->max = lab->items->n + needs_answer;
 		lab->items->next_arrival = world->now;
-		lab->items->arrivals_over = true;
+		lab->items->arrivals_over = !needs_answer;
 		final_wait_may_begin(lab);
 		check_completion(lab);
 	}
