@@ -42,7 +42,7 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 		.value = real_nan(),
 	};
 	if (items->n > items->max && lab->app->reads_at_end) {
-		items->load_accepted = items->n_checks++ == 0 ? items->last_acceptance : items->load_accepted;
+		items->load_end.accepted = items->n_checks++ == 0 ? items->last_acceptance : items->load_end.accepted;
 	} else {
 		items->last_arrival = lab->world.now;
 		items->at_last_arrival.n_accepted = items->n_accepted;
@@ -146,7 +146,7 @@ static bool reads_after_time(const struct lab *lab)
 static void on_end_of_load(struct world *world, void *context, uint64_t argument)
 {
 	struct lab *lab = context;
-	lab->items->n_in_time = lab->items->n_checks == 0 ? lab->items->n_accepted : 0;
+	lab->items->load_end.n_in_time = lab->items->n_checks == 0 ? lab->items->n_accepted : 0;
 	if (lab->common->arrivals.plugin == NULL) {
 		on_end_of_requests(world, lab, 0);
 	}

@@ -171,4 +171,7 @@ void watch_conclude(struct lab *lab);
 /* The rows of /violations. */
 void violations_table(struct lab *lab);
 
+/* verdict.c: lets the run go on after `stop.time`, for the application's final reads. */
+void verdict_await_reads(struct lab *lab);
+
 #endif

@@ -33,7 +33,7 @@ TEST(each_limit_gives_the_same_capacity)
 		"protocol: {kind: simplex, batch: 40}\n",
 		"protocol: jolteon\ncosts: {block_gas: 1170000}\n",
 		"protocol: jolteon\nnode: {execute: 500 us}\n",
-		"protocol: {kind: raft, window: 1, batch: 60}\nnetwork: {bandwidth: 50 Mbit/s}\n",
+		"protocol: {kind: raft, window: 1, batch: 40}\nnetwork: {bandwidth: 50 Mbit/s}\n",
 		"protocol: {kind: jolteon, batch: 1}\nmempool: {kind: batches, size: 21600 B}\n",
 	};
 	for (size_t i = 0; i < sizeof(limits) / sizeof(*limits); i++) {
