@@ -41,8 +41,8 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 		.truth = real_nan(),
 		.value = real_nan(),
 	};
-	if (items->n > items->max && lab->app->has_clients && lab->app->planned_wait_ns != NULL) {
-		items->load_accepted = items->n_checks++ == 0 ? items->last_acceptance : items->load_accepted;
+	if (items->n > items->max && lab->app->reads_at_end) {
+		items->load_end.accepted = items->n_checks++ == 0 ? items->last_acceptance : items->load_end.accepted;
 	} else {
 		items->last_arrival = lab->world.now;
 		items->at_last_arrival.n_accepted = items->n_accepted;
@@ -135,12 +135,38 @@ double items_never_arrived(const struct lab *lab)
 		: fmin(most, n * (double)(end - future.next_arrival) / (double)(at - future.next_arrival));
 }
 
+/* Do the application's final reads follow `stop.time`? If that time cuts `stop.items` short, it is a limit instead. */
+static bool reads_after_time(const struct lab *lab)
+{
+	const struct stop_settings *stop = &lab->scenario->stop;
+	return lab->app->reads_at_end && lab->ending.n_holds > 0 && stop->time_ns != SIM_NEVER && stop->items == INT64_MAX;
+}
+
+/* `stop.time` ends the load. */
+static void on_end_of_load(struct world *world, void *context, uint64_t argument)
+{
+	struct lab *lab = context;
+	lab->items->load_end.n_in_time = lab->items->n_checks == 0 ? lab->items->n_accepted : 0;
+	if (lab->common->arrivals.plugin == NULL) {
+		on_end_of_requests(world, lab, 0);
+	}
+}
+
+static void plan_final_reads(struct lab *lab)
+{
+	if (!lab->items->arrivals_over && reads_after_time(lab)) {
+		verdict_await_reads(lab);
+		world_call_at(&lab->world, lab->scenario->stop.time_ns, on_end_of_load, lab, 0);
+	}
+}
+
 static void schedule_arrival(struct lab *lab)
 {
 	const struct arrivals_so_far *so_far = &lab->items->so_far;
 	const struct stop_settings *stop = &lab->scenario->stop;
 	sim_time at = lab->items->next_arrival = draw_arrival(lab, lab->items, lab->world.now);
 	bool stopped = stop->arrivals_ns < stop->time_ns && at >= stop->arrivals_ns;
+	stopped |= at >= stop->time_ns && lab->items->n > 0 && reads_after_time(lab);
 	if (stopped || (so_far->over && stop->items != INT64_MAX)) {
 		lab->items->max = lab->items->n;
 		measure_end_of_arrivals(lab);
@@ -193,12 +219,14 @@ void items_start(struct lab *lab)
 	}
 	if (lab->common->arrivals.plugin != NULL) {
 		schedule_arrival(lab);
+		plan_final_reads(lab);
 		check_completion(lab); /* the first arrival may come after the end */
 		return;
 	}
 	if (lab->scenario->stop.arrivals_ns < lab->scenario->stop.time_ns) {
 		world_call_at(&lab->world, lab->scenario->stop.arrivals_ns, on_end_of_requests, lab, 0);
 	}
+	plan_final_reads(lab);
 	for (int64_t k = 0; k < lab->common->outstanding / lab->common->bundle; k++) {
 		for (int64_t c = 0; c < lab->common->clients && lab->items->n < lab->items->max; c++) {
 			item_arrives(lab, nth_client(lab, (uint64_t)c));
@@ -222,9 +250,11 @@ static void on_end_of_requests(struct world *world, void *context, uint64_t argu
 {
 	struct lab *lab = context;
 	if (!lab->items->arrivals_over && lab->items->n_checks == 0) {
-		lab->items->max = lab->items->n;
+		/* Final reads begin at an answer, so clients that are all pausing may send one more request. */
+		const bool needs_answer = lab->app->reads_at_end && lab->items->n_accepted == lab->items->n;
+		lab->items->max = lab->items->n + needs_answer;
 		lab->items->next_arrival = world->now;
-		lab->items->arrivals_over = true;
+		lab->items->arrivals_over = !needs_answer;
 		final_wait_may_begin(lab);
 		check_completion(lab);
 	}
