@@ -13,7 +13,8 @@
  * with its proposal or its certificates.
  *
  * Messages can be lost. A validator that has work and makes no progress for a quarter of the base timeout repeats its
- * vote, or asks the leader for the proposal. It does so once more after another quarter, and then once in a base
+ * vote, or asks the leader for the proposal. It waits up to twice as long if a block takes longer to send. It does so once more
+ * after the same time, and then once in a base
  * timeout. After it has given up the view, it repeats that instead, and also when it hears from a validator again after
  * a longer silence. An outage of any length therefore ends within one base timeout. */
 #include "chained.h"
