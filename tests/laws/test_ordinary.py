@@ -7,10 +7,10 @@ The expected values follow from the scenario alone:
 
 1. A load far below the capacity gets a throughput within 5 % of its arrival rate, whatever the default length is.
 2. A fault happens whenever it is due, and all points of its sweep last equally long.
-3. While no quorum exists, nothing is served. `availability` is therefore at most the fraction of the time with a quorum, and falls
-   as the outage grows.
+3. While no quorum exists, nothing is served. `availability` is therefore at most the fraction of the time with a quorum,
+   and falls as the outage grows.
 4. A fault that does nothing changes no result of a sweep.
-5. On a healthy network with constant delays, retransmissions change neither the messages nor the latency by more than 10 %.
+5. On a healthy network with constant delays, retransmissions change the messages and the latency by at most 10 %.
 """
 import json
 import math
@@ -88,7 +88,8 @@ def retransmissions_are_quiet(scenario, rng):
     scenario["network"] = {"latency": f"{draw_between(rng, 1, 200)} ms"}
     if rng.random() < 0.5:
         scenario["network"]["bandwidth"] = f"{draw_between(rng, 10, 100)} Mbit/s"
-        scenario["workload"] = {"kind": "requests", "size": f"{rng.choice([1, 4, 10])} kB", "clients": rng.choice([4, 16, 64])}
+        scenario["workload"] = {"kind": "requests", "size": f"{rng.choice([1, 4, 10])} kB",
+                                "clients": rng.choice([4, 16, 64])}
     scenario["stop"] = {"items": 600}
     scenario["sweep"] = {"network.repetitions": ["with-faults", "always"]}
     off, on = Study(scenario).table()
