@@ -199,7 +199,7 @@ struct length_need length_need_of(struct scenario *scenario)
 		scenario->stop.items = (int64_t)fmax(
 			STOP_ITEMS_DEFAULT, fmin(n_items, fmin(STEADY_ITEMS_MAX * n_bundled(scenario), 4e9)));
 	}
-	need.usual_s = fmin((double)scenario->stop.items / need.per_s, DEFAULT_TIME_S / 2);
+	need.usual_s = fmin((double)scenario->stop.items / need.per_s, DEFAULT_TIME_S);
 	if (is_open_loop(scenario)) {
 		need.steady_s = STEADY_DELAYS * sim_time_to_s(scenario->shape.delay_p999_ns) +
 			STEADY_WAITS * run_planned_wait_s(scenario);
@@ -239,12 +239,13 @@ void length_need_meet(const struct length_need *all, const struct length_need *o
 	const double step_ns = exact_s < 1 ? 1e6 : 1e9, n_items = exact_s * own->per_s;
 	const sim_time load_ns = (sim_time)(step_ns * ceil(exact_s * 1e9 / step_ns - 1e-6));
 	struct stop_settings *stop = &scenario->stop;
-	allow_time(scenario, (stop->items == INT64_MAX && stop->arrivals_ns == SIM_NEVER ? 1 : 2) * exact_s);
+	const bool ends_by_time = stop->items == INT64_MAX && !is_open_loop(scenario);
+	allow_time(scenario, (ends_by_time ? 1 : 2) * exact_s);
 	if (is_closed_loop(scenario)) {
 		/* Its rate is only a guess, so the number of items guards against a much higher one. */
 		stop->items = (int64_t)fmin(4 * TIMED_ITEMS_MAX * n_bundled(scenario), 4e9);
 		stop->arrivals_ns = load_ns;
-	} else if (is_open_loop(scenario) && round(n_items) > STOP_ITEMS_DEFAULT) {
+	} else if (is_open_loop(scenario) && round(n_items) > (all->timed_s > 0 ? SLOW_ITEMS_MIN : STOP_ITEMS_DEFAULT)) {
 		stop->items = INT64_MAX;
 		stop->arrivals_ns = load_ns;
 	} else if (round(n_items) > (double)stop->items) {

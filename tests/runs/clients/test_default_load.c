@@ -83,6 +83,31 @@ TEST(the_points_of_a_sweep_share_their_length)
 	study_close(study);
 }
 
+/* The same outage would weigh less in the longer run that a low load needs for 1,000 items. */
+TEST(a_low_load_shares_the_length_of_a_high_one)
+{
+	struct study *study = study_open(REQUESTS("") "faults: [{kind: crash, nodes: [3], from: 9 s}]\n"
+												  "sweep: {workload.arrivals: [3 /s, 8000 /s]}\n");
+	assert_int_equal(stop_of(study, 0)->arrivals_ns, 25 * SIM_SECOND);
+	assert_int_equal(stop_of(study, 1)->arrivals_ns, 25 * SIM_SECOND);
+	study_close(study);
+}
+
+/* The service works for the first half of the load. */
+TEST(a_stalled_run_is_scored_over_the_time_of_its_load)
+{
+	assert_run(run_text(REQUESTS(", arrivals: 50 /s") "faults: [{kind: crash, nodes: [0, 1, 2], from: 80 s}]\n"),
+		"stalled", "availability = .5 +- .01");
+}
+
+/* Links and CPUs are free, so the blocks between two stalls must carry the whole load. */
+TEST(the_default_batch_outlasts_a_crashed_rotating_leader)
+{
+	assert_run(run_text("validators: 4\nprotocol: jolteon\nworkload: {kind: requests, arrivals: 900 /s}\n"
+						"faults: [{kind: crash, nodes: [2]}]\nstop: {time: 40 s}\n"),
+		"completed", "throughput_per_s > 810");
+}
+
 TEST(an_explicit_length_stays)
 {
 	struct study *study = study_open(
