@@ -18,13 +18,15 @@
  * the error of a throughput below 5 %. */
 #define STEADY_DELAYS 500
 #define STEADY_WAITS 50
-#define STEADY_REQUESTS 20    /* of each client in a closed loop */
-#define STEADY_ITEMS_MAX 2e5  /* bounds the CPU time that is spent only for precision */
-#define TIMED_ITEMS_MAX 1e6   /* a change that would need more items is left out, and gets the note `late-part` */
-#define RECOVERY_S 5          /* the load outlasts the last change by at least this time, */
-#define RECOVERY_TIMEOUTS 3   /* by so many leader timeouts, */
-#define RECOVERY_FRACTION 0.2 /* and by this fraction of its time, since random arrivals may come early */
-#define RECURRENCES 5         /* mean times between recurring faults; 99 % of the runs then have one */
+#define STEADY_CYCLES 30        /* of arrivals that come in bursts */
+#define STEADY_REQUESTS 20      /* of each client in a closed loop */
+#define STEADY_ITEMS_MAX 2e5    /* bounds the CPU time that is spent only for precision */
+#define STEADY_REQUESTS_MAX 1e6 /* the same in an open loop of clients, whose items cost less than predictions */
+#define TIMED_ITEMS_MAX 1e6     /* a change that would need more items is left out, and gets the note `late-part` */
+#define RECOVERY_S 5            /* the load outlasts the last change by at least this time, */
+#define RECOVERY_TIMEOUTS 3     /* by so many leader timeouts, */
+#define RECOVERY_FRACTION 0.2   /* and by this fraction of its time, since random arrivals may come early */
+#define RECURRENCES 5           /* mean times between recurring faults; 99 % of the runs then have one */
 #define SLOW_ITEMS_MIN 10
 #define DEFAULT_TIME_S sim_time_to_s(STOP_TIME_DEFAULT_NS)
 
@@ -56,10 +58,32 @@ static double checks_per_s(const struct scenario *scenario)
 	return number_at(scenario, "workload.websites") / number_at(scenario, "workload.interval");
 }
 
+/* The mean time after which bursty arrivals repeat. NaN: they have no bursts. */
+static double cycle_s(const struct scenario *scenario)
+{
+	return fmax(number_at(scenario, "workload.arrivals.every"),
+		number_at(scenario, "workload.arrivals.low_for") + number_at(scenario, "workload.arrivals.high_for"));
+}
+
+static double items_per_cycle(const struct scenario *scenario)
+{
+	return fmax(number_at(scenario, "workload.arrivals.size"),
+		number_at(scenario, "workload.arrivals.low") * number_at(scenario, "workload.arrivals.low_for") +
+			number_at(scenario, "workload.arrivals.high") * number_at(scenario, "workload.arrivals.high_for"));
+}
+
+/* The longest time that an open loop may take only for the sake of precision. */
+static double steady_most_s(const struct scenario *scenario, double per_s)
+{
+	const bool has_clients = ((const struct app *)(const void *)scenario->workload.plugin)->has_clients;
+	return (has_clients ? STEADY_REQUESTS_MAX : STEADY_ITEMS_MAX) * n_bundled(scenario) / per_s;
+}
+
 /* 0: the rate is unknown. */
 static double items_per_s(const struct scenario *scenario)
 {
 	double per_s = fmax(number_at(scenario, "workload.arrivals.rate"), checks_per_s(scenario));
+	per_s = fmax(per_s, items_per_cycle(scenario) / cycle_s(scenario));
 	if (isnan(per_s)) {
 		per_s = STOP_ITEMS_DEFAULT / run_length_s(scenario, STOP_ITEMS_DEFAULT);
 	}
@@ -201,10 +225,9 @@ struct length_need length_need_of(struct scenario *scenario)
 	}
 	need.usual_s = fmin((double)scenario->stop.items / need.per_s, DEFAULT_TIME_S);
 	if (is_open_loop(scenario)) {
-		need.steady_s = STEADY_DELAYS * sim_time_to_s(scenario->shape.delay_p999_ns) +
-			STEADY_WAITS * run_planned_wait_s(scenario);
-		need.steady_s = fmin(
-			need.steady_s, fmin(DEFAULT_TIME_S / 2, STEADY_ITEMS_MAX * n_bundled(scenario) / need.per_s));
+		const double delays_s = fmin(STEADY_DELAYS * sim_time_to_s(scenario->shape.delay_p999_ns), DEFAULT_TIME_S / 2);
+		need.steady_s = fmax(delays_s + STEADY_WAITS * run_planned_wait_s(scenario), STEADY_CYCLES * cycle_s(scenario));
+		need.steady_s = fmin(need.steady_s, steady_most_s(scenario, need.per_s));
 	}
 	need.timed_s = timed_length_s(scenario, &need);
 	return need;
@@ -223,7 +246,7 @@ static double load_s(const struct length_need *all, const struct length_need *ow
 {
 	const double n_most = STEADY_ITEMS_MAX * n_bundled(scenario);
 	if (all->timed_s == 0) {
-		return is_open_loop(scenario) ? fmin(all->steady_s, n_most / own->per_s) : 0;
+		return is_open_loop(scenario) ? fmin(all->steady_s, steady_most_s(scenario, own->per_s)) : 0;
 	}
 	const double shared_s = fmax(all->timed_s, fmin(fmax(all->steady_s, all->usual_s), n_most / all->per_s));
 	/* A change that only a much lower load can reach must not make this point take for ever. */
@@ -240,7 +263,7 @@ void length_need_meet(const struct length_need *all, const struct length_need *o
 	const sim_time load_ns = (sim_time)(step_ns * ceil(exact_s * 1e9 / step_ns - 1e-6));
 	struct stop_settings *stop = &scenario->stop;
 	const bool ends_by_time = stop->items == INT64_MAX && !is_open_loop(scenario);
-	allow_time(scenario, (ends_by_time ? 1 : 2) * exact_s);
+	allow_time(scenario, ends_by_time ? exact_s : 2 * (exact_s + run_planned_wait_s(scenario)));
 	if (is_closed_loop(scenario)) {
 		/* Its rate is only a guess, so the number of items guards against a much higher one. */
 		stop->items = (int64_t)fmin(4 * TIMED_ITEMS_MAX * n_bundled(scenario), 4e9);

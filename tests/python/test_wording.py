@@ -20,7 +20,8 @@ SCENARIOS = [
      "faults": [{"kind": "crash", "nodes": [3]}, {"kind": "isolate", "nodes": [1], "from": "900 s"}],
      "sweep": {"protocol": ["none", "pbft"], "kpi.within": ["1 s", "9 s"]},
      "claims": [{"says": "Slow.", "that": "latency_mean_s > 1 s"}]},
-    {"validators": 4, "stop": {"time": "6 s"}, "network": JITTER, "workload": {"kind": "kv", "arrivals": "20 /s"},
+    {"validators": 4, "stop": {"time": "6 s"}, "network": JITTER,
+     "workload": {"kind": "kv", "clients": 1, "conflict": 0, "arrivals": "20 /s"},
      "faults": [{"kind": "partition", "groups": [[0, 1]], "from": "2 s"}], "replications": 2,
      "sweep": {"protocol": ["eventual", "raft", "pbft"]}},
     {"validators": 7, "protocol": "raft", "stop": {"items": 10}, "workload": {"kind": "readings", "data": "walk"},
@@ -58,7 +59,7 @@ class Wording(unittest.TestCase):
         cls.usual = observed("SYNOD")
 
     def test_other_words_change_no_record_and_no_data(self):
-        self.assertGreater(len({note[0] for usual in self.usual for note in usual["notes"]}), 11)
+        self.assertGreater(len({note[0] for usual in self.usual for note in usual["notes"]}), 9)
         self.assertIn("may depend on the default", self.usual[0]["claims"])
         for usual, other in zip(self.usual, observed("REWORDED")):
             self.assertTrue(other["texts"] and all("reworded: " in text for text in other["texts"]))

@@ -51,6 +51,20 @@ TEST(stop_arrivals_ends_a_closed_loop)
 	assert_run(run_text(REQUESTS("") "stop: {arrivals: 0.99 s}\n"), "completed", "items = 25, decided = 25");
 }
 
+TEST(bursts_repeat_until_their_mean_rate_shows)
+{
+	assert_run(run_text(REQUESTS(", arrivals: {kind: burst, size: 1500, every: 30 s}")), "completed",
+		"throughput_per_s = 50 +- 2.5");
+}
+
+/* Nothing fails, although the link carries 90 % of its capacity, and its batches take long. */
+TEST(a_busy_narrow_link_is_no_outage)
+{
+	assert_run(run_text("validators: 3\nprotocol: raft\nnetwork: {bandwidth: 4 Mbit/s}\nstop: {time: 100 s}\n"
+						"workload: {kind: requests, size: 5 kB, arrivals: 45 /s}\n"),
+		"completed", "availability > .99");
+}
+
 /* The ramp alone brings 400 /s * 30 s / 2 items. */
 TEST(a_ramp_reaches_its_end)
 {
