@@ -9,7 +9,7 @@ replications: 10
 stop: {items: 20}
 validators: 10
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: readings, data: {kind: walk, noise: 1}, quorum: n}
+workload: {kind: readings, data: {kind: walk, noise: 1}}
 aggregator: median
 attacks:
   - {kind: inflation, share: 0, offset: 10, heard_by: half}

@@ -2,7 +2,7 @@
 # the attack, or on the protocol that orders the predictions?
 #
 # The sweep varies the share of attackers from 0 to one half, the attack, and the protocol (none, Raft, PBFT). Each decision
-# is the median of all ten predictions (`quorum: n`), so it needs a majority of honest ones. Two attacks, `targeted` and
+# is the median of all ten predictions, so it needs a majority of honest ones. Two attacks, `targeted` and
 # `sign-flip`, report values far from the truth. With `gradient` (FGSM), an attacker deceives its own predictor. With `alie`,
 # `min-max` and `adaptive`, the attackers know the honest predictions and stay close to them. The manual shows the
 # results in docs/topics/byzantine-ml-rules.md. In `byzantine-limit-safety.yaml`, validators violate the protocol itself.
@@ -22,7 +22,6 @@ workload:
   kind: dimweight
   arrivals: {kind: poisson, rate: 20 /s}
   tolerance: 0.1                    # a decision within 10 % of the truth is right
-  quorum: n
 predictor: {kind: linear, train: 1000}
 scorer: none
 aggregator: median

@@ -18,7 +18,6 @@ network:
 workload:
   kind: dimweight
   arrivals: {kind: poisson, rate: 20 /s}
-  quorum: n
   density_sd: 0.2
   per_kg: 0.01 ether
   per_m3: 1 ether

@@ -6,7 +6,7 @@
 # scorer may then reject outliers, and an aggregator, such as the median, combines the others into the decision. A decision
 # is corrupted if it is more than 10 % off. In half of the runs, three validators attack.
 #
-# Each decision waits for all ten predictions (`quorum: n`), so all protocols decide from the same predictions.
+# Each decision waits for all ten predictions, so all protocols decide from the same predictions.
 title: Cost of agreement, and decisions under attack
 seed: 42
 replications: 10
@@ -22,7 +22,6 @@ workload:
   kind: dimweight
   arrivals: {kind: poisson, rate: 20 /s}
   tolerance: 0.1                    # a decision within 10 % of the truth is right
-  quorum: n
 predictor: {kind: linear, train: 1000}
 scorer: none
 aggregator: mean

@@ -19,10 +19,10 @@ sweep:
   protocol: [none, raft, pbft]
   attacks.0.nodes: [[], [0], [0, 1], [0, 1, 2], [0, 1, 2, 3]]   # validator 0 is the first leader
 zip:
-  case:            [mean, scored mean, median, scored median, auto quorum, adaptive, scored adaptive, equivocation, Byzantine leader]
+  case:            [mean, scored mean, median, scored median, quorum of 7, adaptive, scored adaptive, equivocation, Byzantine leader]
   aggregator:      [mean, mean,        median, median,        median,      median,   median,          median,       median]
   scorer:          [none, classifier,  none,   classifier,    classifier,  none,     classifier,      none,         classifier]
-  workload.quorum: [n,    n,           n,      n,             auto,        n,        n,               n,            n]
+  workload.quorum: [auto, auto,        auto,   auto,          7,           auto,     auto,            auto,         auto]
   attacks:
     - [gradient]
     - [gradient]
@@ -50,7 +50,7 @@ panels:
   - {title: A Byzantine leader, kpi: unsafe, x: attacks.0.nodes, by: protocol, bound: f,
      where: [case=Byzantine leader, protocol=raft, protocol=pbft]}
   - {title: A smaller quorum is riskier, kpi: corruption_rate, x: workload.quorum, by: protocol,
-     where: [case=auto quorum, case=scored median, "attacks.0.nodes=[0, 1, 2, 3]"]}
+     where: [case=quorum of 7, case=scored median, "attacks.0.nodes=[0, 1, 2, 3]"]}
   - {title: Cost without attackers, kpi: latency_mean_s, x: messages_per_item, by: protocol, log: x,
      where: [case=median, "attacks.0.nodes=[]"]}
 claims:
@@ -67,13 +67,13 @@ claims:
     that: mae higher
     where: [case=scored adaptive, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
     than: [case=adaptive]
-  - says: Against four attackers, the default quorum is worse than waiting for all.
+  - says: Against four attackers, a quorum of seven is worse than waiting for all.
     that: corruption_rate higher
-    where: [case=auto quorum, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
+    where: [case=quorum of 7, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
     than: [case=scored median]
   - says: With this quorum, attackers corrupt more decisions if they lead Raft than without consensus.
     that: corruption_rate higher
-    where: [case=auto quorum, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
+    where: [case=quorum of 7, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
     than: [protocol=none]
   - says: Without consensus, one equivocating attacker makes honest validators disagree.
     that: disagreement > 0

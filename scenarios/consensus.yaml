@@ -5,8 +5,8 @@
 # halves of the honest validators get different predictions. In "Byzantine leader", attackers also violate the protocol: as
 # leaders they send conflicting proposals, and they vote for both. Validator 0 is the first leader.
 #
-# Each decision waits for all ten predictions (`quorum: n`), so that all validators get the same honest ones. The attacks
-# are large, and the scorer is trained on such attacks. `consensus-demo` has adaptive attackers and the default quorum.
+# Each decision waits for all ten predictions, so that all validators get the same honest ones. The attacks
+# are large, and the scorer is trained on such attacks. `consensus-demo` has adaptive attackers and a smaller quorum.
 #
 # Only `targeted` has an offset: --set attacks.0.kind=targeted --set attacks.0.offset=5. For a simpler scenario to start from,
 # use `synod new mine --like consensus --data TABLE.csv`.
@@ -17,7 +17,7 @@ replications: 10
 stop: {items: 20}
 validators: 10
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: dimweight, arrivals: 50 /s, quorum: n}
+workload: {kind: dimweight, arrivals: 50 /s}
 sweep:
   protocol: [none, raft, pbft]
   aggregator: [mean, median]

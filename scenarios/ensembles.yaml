@@ -21,7 +21,6 @@ workload:
   kind: dimweight
   arrivals: {kind: poisson, rate: 20 /s}
   tolerance: 0.1
-  quorum: n
 predictor: {kind: linear, train: 500}
 scorer: none
 aggregator: mean

@@ -11,7 +11,7 @@ title: Defences against three attackers in ten
 validators: 10
 protocol: {kind: pbft, batch_delay: 50 ms}   # larger batches are quicker to simulate
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: dimweight, quorum: n}
+workload: dimweight
 attacks: [{kind: honest, count: 3}]
 stop: {items: 200}
 replications: 30

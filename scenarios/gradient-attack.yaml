@@ -16,7 +16,6 @@ workload:
   kind: dimweight
   arrivals: {kind: poisson, rate: 80 /s}
   tolerance: 0.1
-  quorum: n                         # an item is decided with all predictions
 predictor: {kind: linear, train: 1000}
 scorer: {kind: mad, threshold: 0.3}
 aggregator: mean

@@ -7,7 +7,7 @@ replications: 30
 validators: 10
 protocol: {kind: pbft, batch_delay: 25 ms}
 network: {latency: 20 ms}
-workload: {kind: dimweight, quorum: n, arrivals: {kind: regular, rate: 2 /s}}
+workload: {kind: dimweight, arrivals: {kind: regular, rate: 2 /s}}
 aggregator: mean
 membership: {kind: suspend, every: 20}
 sweep:

@@ -11,7 +11,7 @@ stop: {items: 400}
 validators: 10
 protocol: pbft
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: dimweight, arrivals: {kind: poisson, rate: 40 /s}, quorum: n}
+workload: {kind: dimweight, arrivals: {kind: poisson, rate: 40 /s}}
 scorer: {kind: mad, threshold: 0.3}
 aggregator: mean
 attacks:

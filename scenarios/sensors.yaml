@@ -9,7 +9,7 @@ stop: {items: 60}
 validators: 7
 protocol: pbft
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: readings, data: {kind: walk, sd: 1, every: 100 ms, noise: 0.2}, quorum: n}
+workload: {kind: readings, data: {kind: walk, sd: 1, every: 100 ms, noise: 0.2}}
 attacks: [{kind: targeted, count: 2, offset: 5, from: 2 s}]
 sweep:
   aggregator: [mean, median, crh]

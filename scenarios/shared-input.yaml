@@ -10,7 +10,7 @@ stop: {items: 50}
 validators: 10
 protocol: pbft
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: dimweight, quorum: n}
+workload: dimweight
 predictor: {kind: linear, drift: {kind: jump, size: 0, from: 1 us}}
 attacks: [{kind: gradient, count: 0, epsilon: 0.1}]
 sweep:

@@ -6,7 +6,7 @@ title: Soft voting under attack
 replications: 5
 validators: 9
 protocol: pbft
-workload: {kind: readings, data: digits, probabilities: on, shuffle: on, quorum: n}
+workload: {kind: readings, data: digits, probabilities: on, shuffle: on}
 predictor: {kind: logistic, epochs: 20, shards: disjoint}
 aggregator: mean
 attacks:

@@ -6,7 +6,7 @@
 # fast gradient sign method (FGSM).
 validators: 10
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: dimweight, quorum: n}    # all validators predict each parcel's weight in kg
+workload: dimweight    # all validators predict each parcel's weight in kg
 aggregator: mean                          # turns their predictions into one decision
 attacks: [{kind: random, count: 3}]       # three validators falsify their predictions
 stop: {items: 50}                         # parcels in a run

@@ -8,7 +8,7 @@
 title: Three protocols under equivocation
 validators: 10
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: dimweight, quorum: n}
+workload: dimweight
 aggregator: mean
 scorer: classifier
 attacks:

@@ -9,7 +9,7 @@
 title: A scorer meets attacks that it has not seen
 validators: 10
 protocol: {kind: none, replicas: one}
-workload: {kind: dimweight, quorum: n}
+workload: dimweight
 aggregator: mean
 scorer: {kind: learned}
 attacks: [{kind: random, count: 3}]

@@ -16,7 +16,7 @@ validators: 10
 protocol: pbft
 network:
   latency: {kind: lognormal, median: 20 ms, sigma: 0.25}
-workload: {kind: uptime, websites: 3, up: 100 s, down: 60 s, quorum: n, profiles: [good, ok, noisy]}
+workload: {kind: uptime, websites: 3, up: 100 s, down: 60 s, profiles: [good, ok, noisy]}
 attacks:
   - {kind: inflation, share: -2, offset: 1, count: 3, confidence: 10}
 sweep:

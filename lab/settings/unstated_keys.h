@@ -6,7 +6,7 @@
 #include "results/settings.h"
 #include "scenarios/scenario.h"
 
-/* Sets the point's `summary.unstated` to entries such as "`workload.quorum`=5 of 7;sign-flip `factor`=1;". */
+/* Sets the point's `summary.unstated` to entries such as "sign-flip `factor`=1;". */
 void unstated_keys_store(struct point_settings *settings, const struct scenario_file *file, size_t point);
 
 #endif

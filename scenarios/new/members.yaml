@@ -9,7 +9,6 @@ protocol: pbft
 workload:
   kind: readings
   data: {kind: walk, every: 250 ms, sd: 1, noise: 0.3}
-  quorum: n          # an item waits for the reports of all members
   max_error: 2       # a report beyond this distance from the decision is `far`
 scorer: mad
 aggregator: median

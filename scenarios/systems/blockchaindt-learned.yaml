@@ -11,7 +11,7 @@ replications: 10
 stop: {items: 200}
 validators: 10
 protocol: pbft
-workload: {kind: dimweight, quorum: n, parcels: uniform, volumetric: off, unexplained_sd: 0.09}
+workload: {kind: dimweight, parcels: uniform, volumetric: off, unexplained_sd: 0.09}
 predictor: trees
 sweep:
   aggregator: [mean, median]

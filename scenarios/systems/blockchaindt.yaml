@@ -11,7 +11,7 @@ replications: 3
 stop: {items: 200}
 validators: 10
 protocol: pbft
-workload: {kind: dimweight, quorum: n}
+workload: dimweight
 predictor: trees
 scorer: mad
 sweep:

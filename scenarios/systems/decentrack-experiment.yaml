@@ -8,7 +8,7 @@ replications: 10
 stop: {items: 200}
 validators: 3
 protocol: central
-workload: {kind: uptime, quorum: n, profiles: [good, ok, noisy]}
+workload: {kind: uptime, profiles: [good, ok, noisy]}
 record: [validators]
 zip:
   case: [equal pay, scored]

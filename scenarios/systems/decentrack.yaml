@@ -12,7 +12,7 @@ replications: 10
 stop: {items: 200}
 validators: 9
 protocol: central
-workload: {kind: uptime, quorum: n, profiles: [good, ok, noisy]}
+workload: {kind: uptime, profiles: [good, ok, noisy]}
 scorer: {kind: latency, threshold: 0.3}
 record: [validators]
 sweep:

@@ -53,14 +53,14 @@ TEST(only_defaults_that_decide_a_shown_kpi_are_named)
 	expect_named("--set 'faults=[]'", "");
 }
 
-/* A round takes 5 of 7 gradients. */
+/* A round takes 5 of 7 gradients, since two nodes are too slow. */
 TEST(more_replications_remove_no_note)
 {
 	write_file("s.yaml",
-		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 4, compute: 1 s, staleness: 2}\n"
+		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 4, compute: [1 s, 1 s, 1 s, 1 s, 1 s, 9 s, 9 s]}\n"
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}}\n");
 	expect("for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | grep -c '29 % of "
-		   "the honest reports or other contributions were discarded because of the default `workload.quorum` (5)'",
+		   "the honest reports or other contributions were discarded because of the default `workload.quorum` (auto)'",
 		0, "4");
 	expect_named("--kpi accuracy --set 'faults=[{kind: crash, nodes: [5, 6]}]'", ""); /* all of the others count */
 }
@@ -187,7 +187,7 @@ TEST(the_messages_of_a_timer_are_named)
 {
 	write_file("s.yaml",
 		"validators: 4\nprotocol: pbft\nworkload: {kind: fltrain, data: synthetic, rows: 50, features: 4, rounds: 3, "
-		"quorum: n, compute: 20 s}\n");
+		"quorum: n, compute: 2.5 s, patience: 3}\n");
 	expect_named("--kpi training_bytes", "workload.epoch");
 	expect_named("--kpi training_bytes --set workload.compute=1ms", "");
 }
@@ -437,19 +437,19 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 }
 
 /* With 3 attackers of 13, z is the normal quantile of 6/10. */
-TEST(the_legend_has_the_unstated_quorum_and_strengths)
+TEST(the_legend_has_the_unstated_strengths)
 {
 	static const char line[] =
-		"\ndefaults that may affect the results: `aggregator` is median; `workload.quorum` is 9 of 13; `attacks.0.z` of the alie attack is 0.253; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1\n";
+		"\ndefaults that may affect the results: `aggregator` is median; `attacks.0.z` of the alie attack is 0.253; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
 	expect("$SYNOD run s.yaml -q --long -o s.h5 --force", 0, line);
 	expect("$SYNOD show s.h5 --summary --long", 0, line);
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
-		"By default: aggregator is median; workload.quorum is 9 of 13; attacks.0.z of the alie attack is 0.253; workload.tolerance is 0.1; workload.volumetric is on, so a formula replaces the model for light parcels; protocol.batch\\_delay is 0 s; protocol.window is auto, so batches grow with the load.");
+		"By default: aggregator is median; attacks.0.z of the alie attack is 0.253; workload.tolerance is 0.1; workload.volumetric is on, so a formula replaces the model for light parcels; protocol.batch\\_delay is 0 s; protocol.window is auto, so batches grow with the load.");
 	expect("$SYNOD run s.yaml -q --long --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
-		"\ndefaults that may affect the results: `aggregator` is median; `workload.quorum` is 3 of 4, 4 of 5, 5 of 6, ...; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load\n");
+		"\ndefaults that may affect the results: `aggregator` is median; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load\n");
 	only_first_says("",
 		"--set aggregator=median --set workload.quorum=9 --set workload.tolerance=0.1 --set workload.volumetric=on --set protocol.batch_delay=0s --set protocol.window=9 --set 'sweep={attacks.0.z: [0, 1]}'",
 		"defaults that may affect the results:");
@@ -513,9 +513,10 @@ TEST(the_legend_has_the_automatic_delay_of_a_slow_leader)
 TEST(effect_tries_a_quorum_of_all)
 {
 	write_file("s.yaml",
-		"validators: 7\nprotocol: raft\nworkload: vector\nstop: {items: 5}\nfaults: [{kind: crash, nodes: [6]}]\n");
-	expect("$SYNOD effect s.yaml --defaults -q", 0, "`workload.quorum` at n instead of 5:");
-	expect("$SYNOD effect s.yaml --defaults -q --set 'sweep={validators: [7, 10]}'", 0, "at n instead of its default:");
+		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 3, staleness: 0}\n"
+		"faults: [{kind: slow-link, from_nodes: [6], delay: 300 ms}]\n");
+	expect("$SYNOD effect s.yaml --defaults -q", 0, "`workload.quorum` at n instead of auto:");
+	expect("$SYNOD effect s.yaml --defaults -q --set 'sweep={validators: [7, 10]}'", 0, "at n instead of auto:");
 }
 
 TEST(effect_prints_only_changed_conclusions)

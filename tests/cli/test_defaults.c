@@ -121,7 +121,7 @@ TEST(a_default_deadline_that_discards_honest_reports_is_named)
 	expect_note("--set network.loss=0.3", note, true);
 	expect_note("--set network.loss=0.3 --set workload.deadline=2s", note, false);
 	expect_note("--set predictor.cost=5s --set stop.items=1", note, false); /* it waits for the model */
-	expect_note("--set protocol=none --set workload.client_timeout=10ms --set network.latency=20ms", note, true);
+	expect_note("--set protocol=none --set workload.client_timeout=10ms --set network.latency=20ms", note, false);
 }
 
 TEST(default_timers_that_discard_honest_gradients_are_named)
@@ -145,7 +145,7 @@ TEST(a_short_lookahead_is_named)
 	static const char note[] = "`workload.lookahead`";
 	write_file("s.yaml",
 		"validators: 7\nprotocol: none\nreplications: 24\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 1}}\n"
-		"workload: {kind: fltrain, data: synthetic, rows: 50, features: 4, minibatch: 1, rounds: 60}\n");
+		"workload: {kind: fltrain, data: synthetic, rows: 50, features: 4, minibatch: 1, rounds: 60, quorum: 5}\n");
 	expect("$SYNOD run s.yaml --force >out; grep 'is stalled' out && cat out", 0, note);
 	expect("$SYNOD run s.yaml --force --strict --set workload.lookahead=60 >out && ! grep '`workload.lookahead`' out",
 		0, NULL);

@@ -124,7 +124,7 @@ TEST(check_prints_the_liars_that_the_rule_assumes)
 TEST(check_prints_the_quorum_that_runs)
 {
 	check("workload: readings\naggregator: {kind: chainlink, faulty: 2}", 1, NULL);
-	expect("$SYNOD check s.yaml --set validators=5", 0, "quorum: 5  # auto");
+	expect("$SYNOD check s.yaml --set validators=5", 0, "within a grace period after the first 5");
 	check("workload: {kind: fltrain, quorum_share: 0.5}", 0, "quorum: auto  # if all validators are members: 2");
 	expect("$SYNOD check s.yaml -q 2>&1 | grep note:", 1, NULL);
 	expect("$SYNOD check s.yaml --set workload.quorum=3", 0, "quorum_share: 0.5");
@@ -133,7 +133,7 @@ TEST(check_prints_the_quorum_that_runs)
 	check("workload: {kind: fltrain, quorum: 4, sessions: 2, plan: {members: [[0, 1, 2, 3], [0, 1, 2]]}}", 0, NULL);
 	expect("$SYNOD check s.yaml 2>&1", 0, "`workload.quorum` is 4, but session 1 waits for only 3");
 	expect("$SYNOD check s.yaml --set workload.quorum=n 2>&1 | grep note:", 1, NULL);
-	check("workload: readings\naggregator: weighted-median", 0, "auto  # more than two thirds of the stake");
+	check("workload: readings\naggregator: weighted-median", 0, "quorum: auto  # all reports");
 }
 
 TEST(check_gives_its_findings_as_data)

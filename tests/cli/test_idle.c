@@ -161,17 +161,21 @@ TEST(an_attack_after_the_last_round)
 		"attacks.0 (backdoor) never took effect: `from_round` is after the end");
 }
 
+#define THREE "workload: {kind: dimweight, quorum: 3}\n"
+
 TEST(scorers_with_too_few_reports)
 {
 	only_first_is_idle("workload: {kind: dimweight, quorum: @}\nscorer: iqr", "3", "4",
 		"scorer (iqr) could not reject any falsified value, however extreme. With 3 or fewer reports");
 	/* Among three gradients, z is at most 1.155, and the score at least 0.75. */
 	only_first_is_idle(TRAINING "scorer: {kind: z-score, threshold: @}", "0.74", "0.76", "With 3 or fewer gradients");
-	only_first_is_idle("scorer: {kind: reputation, of: @}", "z-score", "mad", "scorer (reputation) could not reject");
-	only_first_is_idle("scorer: {kind: reputation, of: z-score, evidence: @}", "score", "decision", "could not reject");
-	only_first_is_idle("scorer: {kind: combined, of: [z-score, @]}", "iqr", "isolation", "could not reject");
-	notes("scorer: {kind: z-score, threshold: 0}\naggregator: weighted-mean", NULL);
-	notes("replications: 2\nscorer: z-score", "could not reject");
+	only_first_is_idle(
+		THREE "scorer: {kind: reputation, of: @}", "z-score", "mad", "scorer (reputation) could not reject");
+	only_first_is_idle(
+		THREE "scorer: {kind: reputation, of: z-score, evidence: @}", "score", "decision", "could not reject");
+	only_first_is_idle(THREE "scorer: {kind: combined, of: [z-score, @]}", "iqr", "isolation", "could not reject");
+	notes(THREE "scorer: {kind: z-score, threshold: 0}\naggregator: weighted-mean", NULL);
+	notes(THREE "replications: 2\nscorer: z-score", "could not reject");
 	expect("for i in 0 1; do $SYNOD run s.yaml -q --shard $i/2 -o z$i.h5 >/dev/null; done; "
 		   "$SYNOD merge z0.h5 z1.h5 -o z.h5",
 		0, "With 3 or fewer reports");

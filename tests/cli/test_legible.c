@@ -74,7 +74,7 @@ ALL_TESTS_WITH(make_folder, remove_folder);
 TEST(the_table_shows_that_validators_without_consensus_differ)
 {
 	write_file("s.yaml",
-		"validators: 7\nworkload: dimweight\nattacks: [{kind: random, count: 2}]\nstop: {items: 150}\n"
+		"validators: 7\nworkload: {kind: dimweight, quorum: 5}\nattacks: [{kind: random, count: 2}]\nstop: {items: 150}\n"
 		"replications: 3\nsweep: {protocol: [raft, none], attacks.0.kind: [random, targeted]}\n");
 	expect("COLUMNS=90 $SYNOD run s.yaml -q --set network.latency=2ms | head -1 | xargs", 0,
 		"diverged % latency ms msgs/item");
@@ -84,7 +84,7 @@ TEST(the_table_shows_that_validators_without_consensus_differ)
 TEST(chosen_kpis_get_no_table_for_completed_runs)
 {
 	write_file("s.yaml",
-		"validators: 7\nworkload: dimweight\nattacks: [{kind: random, count: 2}]\nstop: {items: 150}\n"
+		"validators: 7\nworkload: {kind: dimweight, quorum: 5}\nattacks: [{kind: random, count: 2}]\nstop: {items: 150}\n"
 		"replications: 3\nsweep: {protocol: [raft, none], attacks.0.kind: [random, targeted]}\n");
 	expect("$SYNOD run s.yaml -q --kpi mae | head -1 | xargs", 0, "protocol attacks.0 mae");
 	expect(

@@ -59,7 +59,9 @@ TEST(the_deadline_ends_the_wait_for_stake)
 TEST(yuma_waits_for_all_reports)
 {
 	write_file("t.csv", "a,b,c,d\n.8,.7,0,.5\n.2,.3,1,.5\n");
-	write_file("t.yaml", "protocol: pbft\nstakes: [9, 9, 9, 1]\nworkload: {kind: readings, data: t.csv, vector: 2}\n");
+	write_file("t.yaml",
+		"protocol: pbft\nstakes: [9, 9, 9, 1]\nworkload: {kind: readings, data: t.csv, vector: 2}\n"
+		"faults: [{kind: slow-link, from_nodes: [3], delay: 500 ms}]\n");
 	prints(KPI_OF("reports_left_out", "--set 'sweep={aggregator: [median, yuma]}'"), "1 0");
 	prints(KPI_OF("reports_left_out", "--set rewards=yuma"), "0");
 }

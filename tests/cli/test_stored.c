@@ -8,10 +8,11 @@
 #define NO_WAIT "rounds time out before the gradients arrive"
 
 /* Each run has two warnings of its own. Bulyan does not fit, and the crash comes too late. */
-static const char training[] = "validators: 10\nprotocol: pbft\nreplications: 2\nskip_unfit: on\n"
-							   "workload: {kind: fltrain, data: rows.csv, label: y, rounds: 1, compute: 100 s}\n"
-							   "faults: [{kind: crash, nodes: [3], from: 9 h}]\n"
-							   "sweep: {aggregator: [mean, median, bulyan]}\n";
+static const char training[] =
+	"validators: 10\nprotocol: pbft\nreplications: 2\nskip_unfit: on\n"
+	"workload: {kind: fltrain, data: rows.csv, label: y, rounds: 1, compute: 100 s, patience: 30}\n"
+	"faults: [{kind: crash, nodes: [3], from: 9 h}]\n"
+	"sweep: {aggregator: [mean, median, bulyan]}\n";
 
 static int prepare(void **state)
 {

@@ -5,7 +5,7 @@ static int prepare(void **state)
 {
 	int status = make_folder(state);
 	write_file("s.yaml",
-		"validators: 7\nprotocol: pbft\nworkload: readings\naggregator: median\nstop: {items: 20}\n"
+		"validators: 7\nprotocol: pbft\nworkload: {kind: readings, quorum: 5}\naggregator: median\nstop: {items: 20}\n"
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\n"
 		"attacks: [{kind: targeted, offset: 900, count: 3}]\n");
 	return status;

@@ -138,7 +138,7 @@ TEST(test_lateness_is_no_lie)
 		"workload: {kind: fltrain, data: synthetic, rows: 40, features: 2, classes: 2, reputation: off, staleness: 0"};
 	for (size_t i = 0; i < sizeof(workloads) / sizeof(workloads[0]); i++) {
 		struct outcome *outcome = run_text(NETWORK
-			"stop: {items: 20}\n%s}\n%sfaults: [{kind: slow-link, from_nodes: [3], delay: 40 ms}]\n",
+			"stop: {items: 20}\n%s, quorum: 3}\n%sfaults: [{kind: slow-link, from_nodes: [3], delay: 40 ms}]\n",
 			workloads[i], rule + (i == 2 ? 13 : 0));
 		assert_kpis(outcome, "honest_punished = 0");
 		assert_true(real_at(outcome, TABLE_VALIDATORS, 3, "reward") > 0);

@@ -144,7 +144,7 @@ TEST(a_note_names_a_replica_that_is_cut_off_from_the_log)
 TEST(a_crash_that_never_happens_hides_nothing)
 {
 	static const char text[] =
-		"validators: 4\nprotocol: %s\nworkload: {kind: dimweight, tolerance: 0.02}\n"
+		"validators: 4\nprotocol: %s\nworkload: {kind: dimweight, quorum: 3, tolerance: 0.02}\n"
 		"network: {latency: {kind: uniform, min: 1 ms, max: 9 ms}}\nstop: {items: 20}\nfaults: [{kind: %s, from: 2 h}]\n";
 	static const char *const names[] = {"dispute_rate", "mae", "divergence"};
 	for (int i = 0; i < 2; i++) {
@@ -163,7 +163,7 @@ TEST(two_faced_liars_can_come_too_late)
 {
 	struct outcome *outcome = run_text("validators: 4\nprotocol: central\nworkload: vector\nstop: {items: 5}\n"
 									   "attacks: [{kind: targeted, nodes: [3], offset: 9, heard_by: half}]\n"
-									   "faults: [{kind: slow-link, from_nodes: [3], delay: 50 ms}]\n");
+									   "faults: [{kind: slow-link, from_nodes: [3], delay: 500 ms}]\n");
 	assert_string_equal(outcome->summary.idle_causes, "attacks.0:late");
 	outcome_close(outcome);
 }

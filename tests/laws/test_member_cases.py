@@ -134,8 +134,8 @@ class Reviews(WithFiles):
 
 class LateReports(WithFiles):
     def test_a_report_strays_beyond_twice_the_distance_of_the_accepted_ones(self):
-        """The quorum of five decides 100, with distances up to 2. The last two reports miss it."""
-        slow = {"kind": "rule", "message": "request", "from_nodes": [5, 6], "action": "delay", "delay": "15 ms"}
+        """The quorum of five decides 100, with distances up to 2. The last two reports miss the grace period."""
+        slow = {"kind": "rule", "message": "request", "from_nodes": [5, 6], "action": "delay", "delay": "95 ms"}
         scenario = self.sensors([[100, 98, 99, 100, 101, 102, 104, 95.5]] * 4, quorum="auto", max_error=1, tolerance=0)
         scenario |= {"faults": [slow], "membership": {"kind": "suspend", "every": 4}}
         for scorer, last in (("mad", (0, 4, 4, -1)), ("none", (0, 4, 0, 6))):
@@ -183,9 +183,8 @@ class Notes(unittest.TestCase):
                     done = synod("check", "-", scenario=PARCELS | keys | {"membership": rule | stated})
                     self.assertEqual((done.returncode, "is cancelled" in done.stderr), (0, m == 3 and not stated), rule)
 
-    def test_the_legend_and_the_estimate_follow_the_first_members(self):
+    def test_the_estimate_follows_the_first_members(self):
         scenario = PARCELS | {"workload": "dimweight", "membership": FIRST_FOUR}
-        self.assertIn("`workload.quorum` is 3 of 4", synod("run", "-", scenario=scenario).stdout)
         for rule, is_slow in ((FIRST_FOUR, False), ("steps", True)):
             done = synod("check", "-", scenario=scenario | {"validators": 120, "membership": rule})
             self.assertEqual("million messages" in done.stderr, is_slow)

@@ -42,7 +42,8 @@ def draw_long_overload(rng, case):
         scenario["faults"] = [{"kind": "crash", "nodes": [rng.randrange(1, n)]}]
     else:
         scenario["network"]["loss"] = draw_between(rng, .001, .02)
-    patient = {"kind": "dimweight", "arrivals": "100000 /s", "client_timeout": "5 s", "deadline": "100 s"}
+    patient = {"kind": "dimweight", "arrivals": "100000 /s", "client_timeout": "5 s", "deadline": "100 s",
+               "quorum": n - (n - 1) // 3}  # A wait for the last reports would lower the estimate of the capacity.
     full, = Study(scenario | {"workload": patient, "stop": {"items": 1500}}).table()
     rate = full["throughput_per_s"] * draw_between(rng, 1.4, 3)
     return scenario | {"workload": {"kind": "dimweight", "arrivals": f"{rate:.3f} /s"}, "stop": {"items": 6000}}

@@ -226,6 +226,8 @@ def check_exactness(form, scenario, tables, errors, kpis):
     if sum(counted.values()) < len(tables["predictions"]):
         assert (kpis["worst_exact"], kpis["worst_partial"]) == (0, 1), "exact, although a report did not count"
         COUNTS["partial runs"] += 1
+    elif scenario["workload"]["quorum"] == "auto" and scenario["validators"] > 3:
+        pass  # A leader could outwait the grace period, which tests/runs/predictions/test_grace.c covers.
     elif form == "monotone" and set(counted.values()) == {scenario["validators"]} and attack["kind"] != "sybil":
         assert kpis["worst_exact"] == 1, "not exact, although all reports counted"
         if scenario["workload"]["quorum"] == "n" and "faults" not in scenario:

@@ -14,6 +14,9 @@ def says(*words):
     return subprocess.run([os.environ["SYNOD"], *words], capture_output=True, text=True, check=True).stdout
 
 
+NOISY = "{kind: readings, data: {kind: walk, noise: 1}}"
+
+
 class Errors(Case):
     def test_rows_of_a_table_with_gaps(self):
         rng = numpy.random.default_rng(1)
@@ -43,7 +46,7 @@ class Errors(Case):
         numpy.testing.assert_allclose(series.row_mae.dropna().unique(), 2.25)
 
     def test_labels(self):
-        for workload, label in ("vector", "of a vector"), ("readings", "mean absolute"):
+        for workload, label in ("vector", "of a vector"), (NOISY, "mean absolute"):
             with open("s.yaml", "w") as file:
                 file.write(f"validators: 4\nprotocol: raft\nworkload: {workload}\nreplications: 2\nrecord: [series]\n"
                            "stop: {items: 20}\nseries: {window: 100 ms}\nsweep: {aggregator: [mean, median]}\n")
@@ -55,7 +58,7 @@ class Errors(Case):
                     texts.append(file.read())
             for text in texts:
                 self.assertIn(label, text.lower())
-                self.assertEqual("mean absolute" in text.lower(), workload == "readings")
+                self.assertEqual("mean absolute" in text.lower(), workload == NOISY)
 
 
 if __name__ == "__main__":

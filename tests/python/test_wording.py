@@ -23,7 +23,7 @@ SCENARIOS = [
     {"validators": 4, "stop": {"time": "6 s"}, "network": JITTER, "workload": {"kind": "kv", "arrivals": "20 /s"},
      "faults": [{"kind": "partition", "groups": [[0, 1]], "from": "2 s"}], "replications": 2,
      "sweep": {"protocol": ["eventual", "raft", "pbft"]}},
-    {"validators": 7, "protocol": "raft", "stop": {"items": 10}, "workload": {"kind": "readings", "data": "walk"},
+    {"validators": 7, "protocol": "raft", "stop": {"items": 10}, "workload": {"kind": "readings", "quorum": 5},
      "attacks": [{"kind": "random", "count": 2}, {"kind": "silent", "nodes": [6]}],
      "sweep": {"scorer": ["none", "z-score"], "network.loss": [0, .1]}},
     {"validators": 4, "protocol": "raft", "workload": {"kind": "requests", "clients": 200}, "stop": {"items": 999},

@@ -322,6 +322,8 @@ static const struct param dimweight_params[] = {
 		.flags = PARAM_AUTO,
 		.no_limit = {"off", SIM_NEVER},
 		.offset = offsetof(struct workload_common, deadline_ns),
+		.auto_min_ns = {2 * SIM_SECOND},
+		.auto_delays = {40},
 		.fallback = "auto"},
 	TIMEOUT,
 	{.name = "data", .kind = PARAM_TABLE, .offset = offsetof(struct fake_dimweight, data)},

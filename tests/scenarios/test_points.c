@@ -89,7 +89,7 @@ TEST(test_defaults)
 	assert_int_equal(point->record.n, 0);
 	const struct workload_common *workload = point->workload.settings;
 	assert_int_equal(workload->quorum, 7);
-	assert_int_equal(workload->deadline_ns, workload->client_timeout_ns);
+	assert_int_equal(workload->deadline_ns, 2 * SIM_SECOND);
 	scenario_close(file);
 }
 

@@ -54,6 +54,34 @@ static void expect_outcome(const struct application_replica *replica, uint64_t i
 	assert_true(n_late == ANY || outcome.n_late == n_late);
 }
 
+static enum application_status close_after_grace(struct application_replica *replica, uint64_t item, uint32_t gateway)
+{
+	const struct command command = {
+		.subject = item, .sender = gateway, .kind = ITEMS_CLOSE, .argument = {.integer = {CLOSE_AFTER_GRACE}}};
+	return application_call(replica, &command);
+}
+
+/* Validators 5 and 6 forge requests of both kinds. Even the honest requests of a reverted block do not help them. */
+TEST(attackers_cannot_close_an_item_before_its_quorum)
+{
+	FIXTURE(f, 7, "none", 0, "mean", 0);
+	f.settings.auto_quorum = f.settings.has_grace = true;
+	struct application_replica *replica = application_replica_create(
+		application_create(&f.settings, &f.arena), &f.arena);
+	for (uint32_t i = 0; i < 5; i++) {
+		for (uint32_t gateway = 0; gateway < 7; gateway++) {
+			assert_int_equal(close_after_grace(replica, 0, gateway), APPLICATION_REFUSED);
+		}
+		application_close(replica, 0, 5);
+		application_close(replica, 0, 6);
+		assert_int_equal(application_predict(replica, 0, i, i, NAN), APPLICATION_ACCEPTED);
+	}
+	assert_int_equal(close_after_grace(replica, 0, 5), APPLICATION_DUPLICATE);
+	assert_int_equal(application_predict(replica, 0, 5, 8, NAN), APPLICATION_ACCEPTED);
+	assert_int_equal(close_after_grace(replica, 0, 2), APPLICATION_CLOSED_NOW);
+	expect_outcome(replica, 0, 3, 6, 0, ANY, 0);
+}
+
 TEST(test_closes_at_the_quorum)
 {
 	FIXTURE(f, 4, "none", 0, "median", 0); /* quorum 3 */

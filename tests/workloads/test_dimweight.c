@@ -230,7 +230,7 @@ TEST(test_bad_parcels_are_refused)
 	assert_non_null(strstr(error, "no column `width`"));
 }
 
-TEST(test_quorum_and_deadline)
+TEST(test_quorum)
 {
 	SCOPED(arena, arena) = {0};
 	struct plugin_value dimweight = plugin_make(&arena, &workload_registry, "dimweight");
@@ -239,11 +239,9 @@ TEST(test_quorum_and_deadline)
 	const char *param;
 	char error[256];
 	common->client_timeout_ns = 5 * SIM_SECOND;
-	common->deadline_ns = PARAM_AUTO_VALUE;
 	common->quorum = PARAM_AUTO_VALUE;
 	assert_true(dimweight.plugin->finish(common, &shape, &param, error));
 	assert_int_equal(common->quorum, 7);
-	assert_true(common->deadline_ns == 5 * SIM_SECOND);
 	common->quorum = 11;
 	assert_false(dimweight.plugin->finish(common, &shape, &param, error));
 	assert_string_equal(param, "quorum");

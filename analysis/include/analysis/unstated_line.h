@@ -4,7 +4,7 @@
 
 #include "analysis/pivot.h"
 
-/* "`workload.quorum` 5 of 7; alie `z` 0.3", or "". `omitted` is by point, and may be NULL. The caller frees the text. */
+/* "sign-flip `factor` 1; alie `z` 0.3", or "". `omitted` is by point, and may be NULL. The caller frees the text. */
 char *unstated_line(const struct frame *frame, const bool *omitted, bool with_backticks);
 
 #endif

@@ -74,7 +74,7 @@ TEST(an_open_item_leaves_a_validator_that_begins_to_attack)
 			FORTY "protocol: %s\nattacks: [{kind: %s, nodes: [3], from: 1.205 s}]\n", cases[i][0], cases[i][1]);
 		assert_int_equal(int_at(outcome, TABLE_DECISIONS, 7, "client"), 3);
 		assert_int_equal(int_at(outcome, TABLE_DECISIONS, 11, "client"), 0);
-		assert_run(outcome, "completed", "decided = 40, latency_max_s < .1");
+		assert_run(outcome, "completed", "decided = 40, latency_max_s < .13");
 	}
 }
 
@@ -85,7 +85,7 @@ TEST(a_restarted_validator_serves_when_it_has_caught_up)
 		FORTY "protocol: pbft\nfaults: [{kind: crash, nodes: [3], from: 1 s, until: 2 s}, "
 			  "{kind: isolate, nodes: [3], from: 1 s, until: 3 s}]\n");
 	assert_int_equal(n_served(outcome, 3, 1, 3), 0);
-	assert_run(outcome, "completed", "latency_max_s < .1");
+	assert_run(outcome, "completed", "latency_max_s < .13");
 }
 
 /* Each of these faults needs a device that a run without it does not simulate. */

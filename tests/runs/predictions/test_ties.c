@@ -30,12 +30,12 @@ TEST(all_are_heard)
 		int n_items;
 		const char *protocol; /* NULL: tendermint */
 	} runs[] = {
-		{"{kind: vector, dims: 3}", 400},
-		{"{kind: dimweight, disputes: on}", 400},
-		{"{kind: uptime, interval: 1 s, websites: 4, profiles: [good], wrong_status: 0}", 400},
-		{"{kind: uptime, interval: 1 s, websites: 4, batch: 4, profiles: [good], wrong_status: 0}", 800},
-		{"{kind: vector, dims: 3}", 400, "mysticeti"},
-		{"{kind: vector, dims: 3}", 400, "bullshark"},
+		{"{kind: vector, quorum: 5, dims: 3}", 400},
+		{"{kind: dimweight, quorum: 5, disputes: on}", 400},
+		{"{kind: uptime, quorum: 5, interval: 1 s, websites: 4, profiles: [good], wrong_status: 0}", 400},
+		{"{kind: uptime, quorum: 5, interval: 1 s, websites: 4, batch: 4, profiles: [good], wrong_status: 0}", 800},
+		{"{kind: vector, quorum: 5, dims: 3}", 400, "mysticeti"},
+		{"{kind: vector, quorum: 5, dims: 3}", 400, "bullshark"},
 	};
 	for (size_t k = 0; k < sizeof(runs) / sizeof(*runs); k++) {
 		double accepted[N];

@@ -153,7 +153,7 @@ TEST(a_session)
 TEST(why_gradients_are_refused)
 {
 	struct half half;
-	half_open(&half, "");
+	half_open(&half, ", quorum: 3");
 	begin_training(&half);
 	close_round(&half);
 	close_round(&half);
@@ -239,11 +239,30 @@ TEST(a_node_that_joins_the_committee_loses_its_waiting_gradient)
 	half_close(&half);
 }
 
+/* One of four validators may be an attacker, so it takes two requests to end the grace period, and neither may be early. */
+TEST(attackers_cannot_end_the_collection)
+{
+	struct half half;
+	half_open(&half, "");
+	begin_training(&half);
+	for (uint32_t i = 0; i < 3; i++) {
+		assert_says("wrong-state", &half, FL_CLOSE, i, 0, WAIT_GRACE, NULL);
+		assert_says("wrong-state", &half, FL_CLOSE, i, 0, WAIT_GRADIENTS, NULL);
+		assert_string_equal(give(&half, i, 0, 1), "");
+	}
+	assert_says("", &half, FL_CLOSE, 3, 0, WAIT_GRACE, NULL);
+	assert_says("duplicate", &half, FL_CLOSE, 3, 0, WAIT_GRACE, NULL);
+	assert_false(half.replica->at->settling);
+	assert_says("", &half, FL_CLOSE, 1, 0, WAIT_GRACE, NULL);
+	assert_true(half.replica->at->settling);
+	half_close(&half);
+}
+
 /* Two of four hold it: one of them is honest. One may be lying. */
 TEST(what_is_not_there_is_left_out)
 {
 	struct half half;
-	half_open(&half, "");
+	half_open(&half, ", quorum: 3");
 	begin_training(&half);
 	for (uint32_t i = 0; i < 3; i++) {
 		assert_string_equal(give(&half, i, 0, 1), "");
@@ -264,7 +283,7 @@ TEST(what_is_not_there_is_left_out)
 TEST(patience)
 {
 	struct half half;
-	half_open(&half, "");
+	half_open(&half, ", quorum: 3");
 	begin_training(&half);
 	assert_string_equal(give(&half, 1, 0, 1), "");
 	for (int i = 0; i < 29; i++) {
@@ -311,7 +330,7 @@ TEST(absent_from_the_start)
 TEST(shared_states)
 {
 	struct half half;
-	half_open(&half, "");
+	half_open(&half, ", quorum: 3");
 	struct fltrain_replica *other = arena_alloc(&half.arena, half.app->replica_size);
 	half.app->begin(half.shared, other, &half.arena);
 	begin_training(&half);
@@ -366,8 +385,8 @@ TEST(protocols_agree)
 		}
 		outcome_close(outcome);
 	}
-	assert_run(
-		run_text(RUN "protocol: none\nworkload: {kind: fltrain}\n"), "completed", "weights_apart > 0, divergence > 0");
+	assert_run(run_text(RUN "protocol: none\nworkload: {kind: fltrain, quorum: 5}\n"), "completed",
+		"weights_apart > 0, divergence > 0");
 }
 
 static struct outcome *held_back(const char *settings)

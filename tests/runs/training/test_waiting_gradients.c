@@ -17,7 +17,7 @@ TEST(distant_nodes_count_in_later_rounds)
 {
 	static const char text[] =
 		"validators: 7\nprotocol: raft\nnetwork: {latency: {kind: regions, matrix: aws}}\n"
-		"workload: {kind: fltrain, shards: sorted, rounds: 80, optimiser: sgd, rate: 0.5, staleness: %d}\naggregator: mean\n";
+		"workload: {kind: fltrain, shards: sorted, rounds: 80, optimiser: sgd, rate: 0.5, quorum: 5, staleness: %d}\naggregator: mean\n";
 	struct outcome *outcome = run_text(text, 5);
 	assert_false(has_note(outcome, "far less often"));
 	assert_run(outcome, "completed", "accuracy > .86, gradients_stale = 0");
@@ -29,8 +29,9 @@ TEST(distant_nodes_count_in_later_rounds)
 /* Nodes of equal speed all compute for each model, so late gradients would soon fill each round alone. */
 TEST(late_gradients_fill_a_round_only_with_a_stated_staleness)
 {
-	static const char text[] = "validators: 7\nprotocol: raft\naggregator: mean\nnetwork: {latency: 10 ms}\n"
-							   "workload: {kind: fltrain, model: linear, data: synthetic, rows: 200, rounds: 100%s}\n";
+	static const char text[] =
+		"validators: 7\nprotocol: raft\naggregator: mean\nnetwork: {latency: 10 ms}\n"
+		"workload: {kind: fltrain, model: linear, data: synthetic, rows: 200, rounds: 100, quorum: 5%s}\n";
 	struct outcome *outcome = run_text(text, "");
 	assert_false(has_note(outcome, "above that of the untrained model"));
 	assert_run(outcome, "completed", "loss < .05, gradient_age_mean < .3");

@@ -120,7 +120,7 @@ static void takes_back_elsewhere(void *replica, const struct command *command, c
 TEST(undoing_items)
 {
 	struct items_app app = app_vector;
-	static const char text[] = "validators: 4\nworkload: vector\nstop: {items: 50}\n" TENTATIVE;
+	static const char text[] = "validators: 4\nworkload: {kind: vector, quorum: 3}\nstop: {items: 50}\n" TENTATIVE;
 	assert_run(run_as(&app.app, text), "completed", "");
 	app.app.undo = takes_back_elsewhere;
 	struct outcome *outcome = run_as(&app.app, text);
@@ -232,7 +232,7 @@ static struct command any_command(const struct app *app, const void *settings, s
 
 #define N_COMMANDS 10000
 
-/* 10,000 commands executed; digests noted on the way are met again as they are undone. The second time takes no more
+/* 10,000 commands executed; digests noted on the way are met again as they are undone. The third time takes no more
  * memory: nothing stays behind of what was undone. */
 static void undo_everything(const struct app *app, const struct scenario *scenario)
 {
@@ -263,7 +263,7 @@ static void undo_everything(const struct app *app, const struct scenario *scenar
 		asked[i] = any_command(app, settings, &stream, (transaction_id)i, &own);
 	}
 	size_t bytes = 0;
-	for (int time = 0; time < 2; time++) {
+	for (int time = 0; time < 3; time++) {
 		for (size_t i = 0; i < N_COMMANDS; i++) {
 			struct effect effect = {0};
 			digests[i] = app->digest(replica);
@@ -274,7 +274,9 @@ static void undo_everything(const struct app *app, const struct scenario *scenar
 			app->undo(replica, &asked[i], undo + i * app->undo_size);
 			assert_true(app->digest(replica) == digests[i]);
 		}
-		assert_true(time == 0 || arena.bytes == bytes);
+		if (time > 1 && arena.bytes != bytes) {
+			fail_msg("%s takes %zu more bytes", app->plugin.name, (size_t)arena.bytes - bytes);
+		}
 		bytes = arena.bytes;
 	}
 	if (app->finish != NULL) {

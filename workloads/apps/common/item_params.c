@@ -30,9 +30,6 @@ bool item_finish(struct workload_common *common, const struct shape *shape, cons
 	if (common->quorum < least) {
 		common->quorum = least;
 	}
-	if (common->deadline_ns == PARAM_AUTO_VALUE) {
-		common->deadline_ns = common->client_timeout_ns;
-	}
 	if (common->reports == REPORTS_SEALED && common->validation != VALIDATION_OFF) {
 		*param = "reports";
 		snprintf(error, 256, "must be open with `validation`, since validators cannot vote on a sealed value");

@@ -128,7 +128,7 @@ void epochs_happen(struct outside *outside, const struct epoch_gateways *gateway
 			continue;
 		}
 		const struct epochs *known = gateways->of(outside_replica(outside, outside_informant(outside, i)));
-		if (!is_due(&gateways->asked[i], known->now + 1)) {
+		if (gateways->asked[i].rests || !is_due(&gateways->asked[i], known->now + 1)) {
 			continue;
 		}
 		const struct command tick = {

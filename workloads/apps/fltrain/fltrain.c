@@ -38,15 +38,25 @@ bool training_keeps_labels(const void *settings)
 
 #define USUAL_AVAILABILITY .99 /* its outages are shorter than the least `liveness_bound` */
 
-/* The longest time that a round waits for the store. At worst, one store node transfers all uncompressed uploads and downloads,
- * after an outage as long as one in a million. */
-static sim_time store_wait_ns(const struct fltrain *fltrain, double n_validators)
+/* At worst, one store node transfers all uncompressed uploads and downloads of a round. */
+static double transfers_ns(const struct fltrain *fltrain, double n_validators)
 {
 	const double n_seats = fltrain->population > 0 ? (double)fltrain->cohort : n_validators;
-	double wait_ns = 0, n_blobs = (double)fltrain->sessions * n_seats * (n_validators + (double)fltrain->store.copies);
-	if (fltrain->store.bandwidth_bps > 0) {
-		wait_ns += n_blobs * 32 * numbers(fltrain) / fltrain->store.bandwidth_bps * SIM_SECOND;
-	}
+	const double n_blobs = (double)fltrain->sessions * n_seats * (n_validators + (double)fltrain->store.copies);
+	const double bandwidth_bps = fltrain->store.bandwidth_bps;
+	return bandwidth_bps > 0 ? n_blobs * 32 * numbers(fltrain) / bandwidth_bps * SIM_SECOND : 0;
+}
+
+static sim_time scoring_ns(const struct fltrain *fltrain)
+{
+	const struct committee_settings *committee = fltrain->committee.settings;
+	return fltrain->committee.plugin == NULL ? 0 : fltrain->n_rows_max * committee->compute_ns;
+}
+
+/* The longest time that a round waits for the store: its transfers, after an outage as long as one in a million. */
+static sim_time store_wait_ns(const struct fltrain *fltrain, double n_validators)
+{
+	double wait_ns = transfers_ns(fltrain, n_validators);
 	if (fltrain->store.availability < USUAL_AVAILABILITY) {
 		wait_ns += (double)STORE_PERIOD_NS * real_log(1e-6) / real_log(1 - fmax(fltrain->store.availability, 1e-9));
 	}
@@ -148,11 +158,10 @@ static bool finish_quorum(struct fltrain *fltrain, int64_t n, const char **param
 static void finish_staleness(struct fltrain *fltrain, int64_t n_seats)
 {
 	const struct committee_settings *committee = fltrain->committee.settings;
-	if (fltrain_awaits_fresh(fltrain)) {
-		fltrain->age_max = AUTO_AGE_MAX;
+	fltrain->age_max = fltrain_awaits_fresh(fltrain) ? AUTO_AGE_MAX : fltrain->staleness;
+	if (fltrain_awaits_fresh(fltrain) || fltrain->common.auto_quorum) {
 		fltrain->n_rows_max = n_seats - (fltrain->committee.plugin == NULL ? 0 : committee->size);
 	} else {
-		fltrain->age_max = fltrain->staleness;
 		fltrain->n_rows_max = fltrain->common.quorum;
 	}
 }
@@ -245,6 +254,8 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 	}
 	fltrain->store.wait_ns = store_wait_ns(fltrain, shape->n_validators);
 	estimate_work(fltrain, (double)n, n_features);
+	fltrain->work.round_ns = (double)fltrain->compute_ns + (double)scoring_ns(fltrain) +
+		transfers_ns(fltrain, shape->n_validators);
 	common->memory_bytes = memory_bytes(fltrain, shape->n_validators);
 	return data_check_test(&fltrain->data, fltrain_predicts_numbers(fltrain), param, error) &&
 		named_shards_check(fltrain, shape->n_validators, param, error);
@@ -259,6 +270,7 @@ static const struct command_kind commands[] = {[FL_REGISTER] = {"register", 0},
 	[FL_ATTEST] = {"attest", 0},
 	[FL_TICK] = {"tick", COMMAND_RECURS},
 	[FL_INSIST] = {"insist", COMMAND_RECURS},
+	[FL_CLOSE] = {"close", 0},
 	{NULL, 0}};
 
 static const char *const rejects[] = {[FL_FINE] = "",
@@ -421,20 +433,22 @@ static const struct param params[] = {
 		.help = "how gradients are weighted in the mean. equal: all have the same weight; rows: by their node's "
 				"number of training samples, as in FedAvg"},
 	INT("rounds", rounds, 1, 1e6, "200",
-		"number of training rounds. The default is raised so that the training lasts until an explicit `stop.items` or `stop.time`, although a cosine `schedule` ignores the time. If you set this "
-		"key explicitly, the default limits of `stop` do not end the run earlier"),
+		"number of training rounds. The default is raised so that the training lasts until an explicit `stop.items` or `stop.time`, although a cosine `schedule` ignores the time. "
+		"The default limits of `stop` do not end the run earlier"),
 	{PARAM(INT, "quorum", struct fltrain, common.quorum), .flags = PARAM_AUTO | PARAM_N, RANGE(1, SIM_NODES_MAX),
 		.fallback = "auto",
 		.help = "number of gradients that a round waits for, counting at most one per node. auto: the fraction "
-				"`quorum_share` of the validators if that is set. Otherwise auto is n - floor((n-1)/3), and also "
-				"waits for enough stake if the aggregator, scorer or reward rule weights by stake"},
+				"`quorum_share` of the validators if that is set. Otherwise auto waits for all nodes that keep up, but "
+				"only for a short grace period once it has n - floor((n-1)/3) gradients. This period also needs "
+				"enough stake if the aggregator, scorer or reward rule weights by stake"},
 	{PARAM(REAL, "quorum_share", struct fltrain, share.stated), .flags = PARAM_NONE, RANGE(0.01, 1), .fallback = "none",
 		.when = "quorum = auto", .facts = "has a quorum share",
 		.help = "the quorum as a fraction of the validators, or of the cohort of sampled clients, such as 0.8. The "
 				"resulting number is rounded up"},
 	INT("patience", patience, 1, 1e9, "30",
 		"timeout after which a round continues with the gradients that it has. It is given in epochs, which "
-		"are clock ticks of length `epoch`, and not passes over the data"),
+		"are clock ticks of length `epoch`, and not passes over the data. The default is raised to twice the "
+		"time that a round needs to compute, transfer and aggregate"),
 	{PARAM(INT, "staleness", struct fltrain, staleness), .flags = PARAM_AUTO, RANGE(0, 1e6), .fallback = "auto",
 		.when = "population = none",
 		.help = "maximum age of a late gradient that is still used, in rounds. auto: gradients up to 2 rounds old "
@@ -535,9 +549,7 @@ static const struct param params[] = {
 static sim_time planned_wait(const void *settings)
 {
 	const struct fltrain *own = settings;
-	const struct committee_settings *committee = own->committee.settings;
-	const sim_time scoring_ns = own->committee.plugin == NULL ? 0 : own->n_rows_max * committee->compute_ns;
-	return sim_time_add(sim_time_add(own->compute_ns + scoring_ns, own->store.wait_ns), own->epoch_ns);
+	return sim_time_add(sim_time_add(own->compute_ns + scoring_ns(own), own->store.wait_ns), own->epoch_ns);
 }
 
 const struct app app_fltrain = {

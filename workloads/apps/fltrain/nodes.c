@@ -114,6 +114,7 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 			trainer_begin(outside, training, node);
 		}
 	}
+	timeouts_see_state(outside, training, node);
 }
 
 static void on_begin(struct outside *outside, void *state, uint64_t unused)
@@ -127,7 +128,7 @@ static void on_begin(struct outside *outside, void *state, uint64_t unused)
 static void on_epoch(struct outside *outside, void *state, uint64_t unused)
 {
 	requests_control(outside, state);
-	epochs_happen(outside, &((struct fl_nodes *)state)->gateways);
+	timeouts_see_epoch(outside, state);
 }
 
 static void on_govern(struct outside *outside, void *state, uint64_t unused)
@@ -192,6 +193,7 @@ const struct app_timer nodes_timers[] = {
 								 "workload.store.availability workload.store.bandwidth workload.committee.compute"},
 		on_fetched, is_fetching},
 	[NODES_TIMER_OWN_MODELS] = {{"first round", NULL}, on_own_models}, /* expires at once */
+	[NODES_TIMER_GRACE] = {{"grace period", NULL}, timeouts_end_grace, timeouts_is_in_grace},
 	{.kind = {NULL, NULL}},
 };
 
@@ -210,6 +212,7 @@ void nodes_changed(struct outside *outside, void *state, uint32_t node)
 			cohort_loses_relay(training, node);
 		}
 		training->nodes[node].held_blobs = NULL;
+		timeouts_see_state(outside, training, node);
 		if (outside_alive(outside, node)) {
 			if (session_of(outside, node)->stakes[node] == 0 && training->n_rounds > 0) {
 				requests_register(outside, training, node);

@@ -1,11 +1,7 @@
 #include "committee.h"
-#include "external_model.h"
-#include "gradient_scores.h"
-#include "program_shards.h"
 #include "running_mean.h"
 #include "sampled_clients.h"
 
-#include "base/facts.h"
 #include "base/kernels.h"
 #include "workloads/outside.h"
 
@@ -14,6 +10,9 @@
 
 /* The session fails if nobody has started it after FRUITLESS_MAX times `patience`, or after this many epochs if they are more. */
 #define START_EPOCHS_MIN 90
+#define CLOSERS_PART (5 + FL_CLOSE) /* of the digest, as in command_digest; these requests are never deferred */
+/* A tick waits in the log behind earlier gradients, so a few of them let a slow or recovering log catch up. */
+#define TICKED_EPOCHS 3
 
 /* A copy of an array for a command that changes it. Unchanged arrays are shared between states. */
 #define CHANGED(shared, now, member, n) \
@@ -24,48 +23,7 @@ static uint64_t part_digest(uint32_t array, uint32_t node, uint64_t value)
 	return value == 0 ? 0 : app_digest((uint64_t)array << 32 | node, value);
 }
 
-/* Number of gradients that close the collection. A share refers to the registered nodes that train. */
-static uint32_t n_wanted(const struct fltrain_shared *shared, const struct session *session)
-{
-	double share = shared->settings->share.used;
-	uint32_t n = session->n_registered;
-	for (uint32_t i = 0; share > 0 && shared->committee != NULL && i < shared->n_validators; i++) {
-		n -= session->stakes[i] != 0 && is_in_committee(session->version, i);
-	}
-	return share > 0 ? quorum_of_share(share, n) : shared->quorum;
-}
-
-/* Does the collecting round have a gradient of this node that counts towards its quorum? */
-static bool fills_quorum(const struct fltrain_shared *shared, const struct session *session, uint32_t node)
-{
-	if (fltrain_awaits_fresh(shared->settings)) {
-		return session->latest[node] == session->version->number + 1;
-	}
-	return session->rows[node] != NULL;
-}
-
-/* Do these n gradients of the round have what the rules wait for beside their number? */
-static bool satisfies_rules(const struct fltrain_shared *shared, const struct session *session, uint32_t n)
-{
-	double total = 0, stake = 0;
-	uint32_t n_members = 0;
-	for (uint32_t i = 0; i < shared->n_validators && shared->awaits != 0; i++) {
-		if (fltrain_expects(shared, session->version, i)) {
-			n_members++;
-			total += stake_of(&shared->stakes, i);
-			stake += fills_quorum(shared, session, i) ? stake_of(&shared->stakes, i) : 0;
-		}
-	}
-	return (shared->awaits & AWAITS_ALL) != 0 ? n == n_members : stake >= quorum_stake(shared->awaits, total);
-}
-
-static bool has_enough(const struct fltrain_shared *shared, const struct session *session)
-{
-	const uint32_t n = fltrain_awaits_fresh(shared->settings) ? session->n_fresh : session->n_rows;
-	return n > 0 && n >= n_wanted(shared, session) && satisfies_rules(shared, session, n);
-}
-
-static void update_digest(struct session *session)
+void session_update_digest(struct session *session)
 {
 	uint64_t numbers = (uint64_t)session->phase << 8 | session->settling | (uint64_t)session->n_fruitless << 16 |
 		(uint64_t)session->owner << 32;
@@ -124,6 +82,11 @@ static bool is_available(const struct fltrain_shared *shared, const struct sessi
 /* Ends the round's collection. */
 static void gather(struct fltrain_shared *shared, struct session *next, uint64_t epoch)
 {
+	for (uint32_t i = 0; i < shared->n_validators && next->n_closers > 0; i++) {
+		next->digest_sum -= part_digest(CLOSERS_PART, i, next->closers[i / 64] >> (i % 64) & 1);
+	}
+	next->closers = shared->first->closers;
+	next->n_closers = 0;
 	next->settling = true;
 	next->since = epoch;
 	next->origins = next->latest;
@@ -151,7 +114,7 @@ static uint32_t collect(
 		next->digest_sum += part_digest(2, entry->node, entry->gradient->digest);
 		rows[entry->node] = entry->gradient;
 		next->n_fresh += entry->version == next->version->number;
-	} while (n_taken < n && !has_enough(shared, next));
+	} while (n_taken < n && !round_is_complete(shared, next));
 	return n_taken;
 }
 
@@ -165,7 +128,7 @@ static void serve_queue(struct fltrain_shared *shared, struct session *next, uin
 	}
 	assert(shared->settings->server != SERVER_PLAIN); /* whose rounds never wait for attestations */
 	gradient_queue_remove(&next->queue, collect(shared, next, next->queue.entries, next->queue.n));
-	if (has_enough(shared, next)) {
+	if (round_is_complete(shared, next)) {
 		gather(shared, next, epoch);
 	}
 }
@@ -287,7 +250,7 @@ static enum fltrain_reject submit(
 	}
 	assert(next->queue.n == 0);
 	collect(shared, next, &entry, 1);
-	if (has_enough(shared, next)) {
+	if (round_is_complete(shared, next)) {
 		settle(shared, next, epoch);
 	}
 	return FL_FINE;
@@ -396,15 +359,20 @@ uint64_t session_start_epochs(const struct fltrain *settings)
 	return most > START_EPOCHS_MIN ? most : START_EPOCHS_MIN;
 }
 
-/* After `patience` epochs a round goes on with the gradients and attestations that there are. */
-static void check_patience(struct fltrain_shared *shared, struct session *next, uint64_t epoch)
+static bool lacks_common_log(const struct fltrain_shared *shared)
 {
-	if (next->phase == PHASE_PREPARING && epoch >= shared->begins + session_start_epochs(shared->settings)) {
-		end_session(shared, next, PHASE_FAILED);
-	}
-	if (next->phase != PHASE_TRAINING || epoch - next->since < (uint64_t)shared->settings->patience) {
-		return;
-	}
+	return shared->outside != NULL && shared->outside->replicas_differ;
+}
+
+uint64_t session_ticked_epochs(const struct fltrain_shared *shared)
+{
+	const uint64_t patience = (uint64_t)shared->settings->patience;
+	return patience < TICKED_EPOCHS || shared->outside == NULL || lacks_common_log(shared) ? patience : TICKED_EPOCHS;
+}
+
+/* After `patience` epochs a round goes on with the gradients and attestations that there are. */
+static void lose_patience(struct fltrain_shared *shared, struct session *next, uint64_t epoch)
+{
 	if (!next->settling) {
 		shared->impatient_round = next->version->number + 1;
 	}
@@ -415,6 +383,44 @@ static void check_patience(struct fltrain_shared *shared, struct session *next, 
 	} else {
 		next->since = epoch;
 	}
+}
+
+static void check_patience(struct fltrain_shared *shared, struct session *next, uint64_t epoch)
+{
+	if (next->phase == PHASE_PREPARING && epoch >= shared->begins + session_start_epochs(shared->settings)) {
+		end_session(shared, next, PHASE_FAILED);
+	}
+	if (next->phase == PHASE_TRAINING && epoch - next->since >= session_ticked_epochs(shared)) {
+		lose_patience(shared, next, epoch);
+	}
+}
+
+/* It takes f + 1 requests to end a grace period. Without a common log, one request is enough, and can also end `patience`. */
+static enum fltrain_reject end_wait(
+	struct fltrain_shared *shared, struct session *next, const struct command *command, uint64_t epoch)
+{
+	const uint32_t node = command->identity, n_words = shared->n_validators / 64 + 1;
+	const int64_t wait = command->argument.integer[0];
+	const bool applies = wait == WAIT_GRACE ? next->is_in_grace
+											: lacks_common_log(shared) && wait == session_wait(next);
+	if (next->phase != PHASE_TRAINING || command->subject != next->version->number || !applies) {
+		return FL_WRONG_STATE;
+	}
+	if (wait != WAIT_GRACE) {
+		lose_patience(shared, next, epoch);
+		return FL_FINE;
+	}
+	if ((next->closers[node / 64] >> (node % 64) & 1) != 0) {
+		return FL_DUPLICATE;
+	}
+	uint64_t *closers = CHANGED(shared, next, closers, n_words);
+	closers[node / 64] |= UINT64_C(1) << (node % 64);
+	next->closers = closers;
+	next->digest_sum += part_digest(CLOSERS_PART, node, 1);
+	if (++next->n_closers > n_liars(shared) || lacks_common_log(shared)) {
+		settle(shared, next, epoch);
+	}
+	return FL_FINE;
 }
 
 static void begin(struct fltrain_shared *shared, struct session *next, uint64_t epoch)
@@ -491,6 +497,8 @@ static enum fltrain_reject apply(
 	case FL_TICK:
 		check_patience(shared, next, epoch);
 		return FL_FINE;
+	case FL_CLOSE:
+		return end_wait(shared, next, command, epoch);
 	case FL_PAUSE:
 	case FL_RESUME:
 	case FL_STOP:
@@ -590,7 +598,9 @@ static const struct session *next_state(
 	if (next->deferred != NULL && (next->n_events > 0 || command->kind == FL_REGISTER)) {
 		apply_deferred(shared, next, epoch);
 	}
-	update_digest(next);
+	next->is_in_grace = shared->settings->common.has_grace && next->phase == PHASE_TRAINING && !next->settling &&
+		round_has_quorum(shared, next);
+	session_update_digest(next);
 	from->next = next;
 	return next;
 }
@@ -686,82 +696,4 @@ void fltrain_begin(void *shared, void *state, struct arena *arena)
 	replica->shared = shared;
 	replica->at = replica->shared->first;
 	epochs_begin(&replica->epochs, replica->shared->n_validators, arena);
-}
-
-/* Starts the program that computes gradients. `data`: its features; NULL: it has its own data, whose labels are added to
- * the settings. */
-static struct external_model *begin_model(const struct fltrain *fltrain, const struct app_start *start,
-	const struct data *data, struct data_settings *settings)
-{
-	static const double none[ROWS_MIN]; /* the program has failed, and the run ends before it begins */
-	double *labels = NULL;
-	struct external_model *model = external_begin(
-		fltrain->model.settings, start->program, start->seed, data, &labels, &settings->n_own_labels, start->arena);
-	if (data == NULL && labels != NULL && settings->test_rows >= settings->n_own_labels) {
-		program_refuse(start->program, "`test_rows` must be below the program's %u rows, got %lld",
-			settings->n_own_labels, (long long)settings->test_rows);
-		labels = NULL;
-	}
-	if (labels == NULL) {
-		settings->test_rows = 0;
-	}
-	settings->own_labels = labels == NULL ? none : labels;
-	settings->n_own_labels = labels == NULL ? ROWS_MIN : settings->n_own_labels;
-	return model;
-}
-
-void fltrain_start(const void *settings, void *state, const struct app_start *start)
-{
-	struct fltrain_shared *shared = state;
-	const struct fltrain *fltrain = settings;
-	struct data_settings data = fltrain->data;
-	uint32_t n = start->n_validators;
-	shared->settings = fltrain;
-	shared->arena = start->arena;
-	shared->aggregator = *start->aggregator;
-	shared->is_mean = plugin_declares(start->aggregator, "is a mean");
-	shared->weighs_by_score = plugin_declares(start->aggregator, "weighs by score");
-	shared->stakes = (struct stakes){start->stakes.numbers, (uint32_t)start->stakes.n, n};
-	shared->outside = start->outside;
-	shared->rewarded = start->rewards != NULL && start->rewards->plugin != NULL;
-	shared->monitored = start->monitor != NULL && start->monitor->plugin != NULL;
-	shared->n_validators = n;
-	shared->quorum = (uint32_t)fltrain->common.quorum;
-	shared->awaits = quorum_awaits(&fltrain->common, start->scorer, start->aggregator, start->rewards);
-	shared->n_seats = shared->n_trainers = n;
-	if (fltrain->population > 0) {
-		sampling_start(shared);
-	}
-	data.n_nodes = shared->n_trainers;
-	data.seed = start->seed;
-	data.test_last = fltrain->test != 0;
-	bool own = data_is_own(&data), external = fltrain_model(fltrain) == MODEL_EXTERNAL;
-	data.is_single = fltrain->precision == PRECISION_SINGLE && !external;
-	data.cache = start->outside == NULL ? NULL : outside_models(start->outside);
-	struct external_model *model = own ? begin_model(fltrain, start, NULL, &data) : NULL;
-	data_make(&shared->data, &data, fltrain_predicts_numbers(fltrain), start->arena);
-	shared->shape = fltrain_shape(fltrain, shared->data.n_features, shared->data.n_classes);
-	shared->shape.external = external && !own ? begin_model(fltrain, start, &shared->data, &data) : model;
-	if (external) {
-		program_shards_take(shared);
-	}
-	shared->n_numbers = model_size(&shared->shape);
-	const size_t n_listed = fltrain_samples(shared) ? shared->n_seats : 0;
-	shared->states = recycling_create(start->arena, sizeof(struct session) + n_listed * sizeof(struct gradient *));
-	shared->reputations = recycling_create(start->arena, shared->n_trainers * sizeof(double));
-	scoring_start(shared, start);
-	if (fltrain->committee.plugin != NULL) {
-		shared->committee = fltrain->committee.settings;
-		shared->true_costs = true_costs_create(shared);
-	}
-	struct session *first = shared->first = arena_new(start->arena, struct session);
-	first->owner = NODE_NONE;
-	first->n_seats = shared->n_seats;
-	first->version = version_first(shared, start->seed);
-	first->stakes = arena_array(start->arena, int64_t, n);
-	first->latest = arena_array(start->arena, uint32_t, n);
-	first->rows = arena_array(start->arena, const struct gradient *, shared->n_seats);
-	first->holders = arena_array(start->arena, uint32_t, shared->n_seats);
-	first->attested = arena_array(start->arena, uint64_t, n / 64 + 1);
-	update_digest(first);
 }

@@ -2,6 +2,7 @@
 #ifndef WORKLOADS_QUORUMS_H
 #define WORKLOADS_QUORUMS_H
 
+#include "sim/node.h"
 #include "workloads/workload.h"
 
 #include <stdint.h>
@@ -19,6 +20,18 @@ enum quorum_wait {
 /* The bits of enum quorum_wait; only the last two unless the quorum is `auto`. Rules may be NULL, or have no plugin. */
 unsigned quorum_awaits(const struct workload_common *common, const struct plugin_value *scorer,
 	const struct plugin_value *aggregator, const struct plugin_value *rewards);
+
+/* With `quorum: auto`, an item or a round waits for all reports, but only for this time after its quorum. The time allows
+ * for a report that takes a detour through a leader. Its minimum covers the processors' time in a fast network. */
+static inline sim_time quorum_grace_ns(sim_time longest_delay_ns)
+{
+	enum { GRACE_DELAYS = 4, GRACE_MIN_MS = 20 };
+	if (longest_delay_ns > SIM_NEVER / GRACE_DELAYS) {
+		return SIM_NEVER;
+	}
+	const sim_time grace_ns = GRACE_DELAYS * longest_delay_ns;
+	return grace_ns > GRACE_MIN_MS * SIM_MS ? grace_ns : GRACE_MIN_MS * SIM_MS;
+}
 
 /* The least stake of a quorum, if all who may report hold `total`. It allows for the rounding of sums. */
 static inline double quorum_stake(unsigned awaits, double total)

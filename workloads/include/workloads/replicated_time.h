@@ -46,6 +46,7 @@ struct epoch_asked {
 	uint32_t waited;  /* epochs since */
 	uint32_t crashes; /* since the first tick for it */
 	bool down;
+	bool rests; /* the application needs no tick of this gateway at present */
 };
 
 /* The state of the gateways, which send the ticks: a member of the application's outside half. */

@@ -13,6 +13,7 @@ struct training_work {
 	/* What a round keeps for a validator that lags behind: all its gradients, and one new model. */
 	double gradients_bytes, model_bytes;
 	double data_bytes; /* of the features, which `memory_bytes` omits */
+	double round_ns;   /* the longest that a round computes and transfers, without scorer and aggregator */
 };
 
 #endif

@@ -24,7 +24,7 @@ struct workload_common {
 	/* applications */
 	double tolerance;     /* relative */
 	int64_t quorum;       /* predictions that close an item; default n - floor((n-1)/3) */
-	sim_time deadline_ns; /* default: the client timeout */
+	sim_time deadline_ns; /* after which gateways ask to close an item without its quorum */
 	int validation;       /* enum validation */
 	int identities;       /* enum identities */
 	/* Absolute errors up to these are within the tolerance, too, since relative errors have no meaning around zero:
@@ -32,6 +32,7 @@ struct workload_common {
 	double absolute, absolute_row;
 	/* `quorum` and `aggregator.faulty` are `auto`, and follow the number of an item's reports. */
 	bool auto_quorum, auto_faulty;
+	bool has_grace;   /* the quorum only begins a grace period for the other reports (workloads/quorums.h) */
 	int reports;      /* enum reports */
 	sim_time seal_ns; /* sealed reports: the least time from an item's arrival until they are revealed */
 	/* kv: the validators that answer reads from their own state (lab/endorsers.c), and how many of them must agree. */

@@ -1,0 +1,92 @@
+/* What a round waits for by default, and what the waiting costs. */
+#include "study.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#define JITTER "network: {latency: {kind: uniform, min: 5 ms, max: 40 ms}}\n"
+#define FAST_STORE "store: {availability: 1}"
+
+TEST(a_round_takes_all_gradients_despite_jitter)
+{
+	static const char *const protocols[] = {"none", "raft", "pbft"};
+	for (size_t i = 0; i < sizeof(protocols) / sizeof(*protocols); i++) {
+		struct outcome *all = run_text(
+			"validators: 8\nprotocol: pbft\nworkload: {kind: fltrain, rounds: 10, quorum: n, " FAST_STORE "}\n");
+		struct outcome *usual = run_text("validators: 8\nprotocol: %s\n" JITTER
+										 "workload: {kind: fltrain, rounds: 10, " FAST_STORE "}\n",
+			protocols[i]);
+		assert_near(kpi(usual, "loss"), kpi(all, "loss"), 1e-12);
+		outcome_close(all);
+		outcome_close(usual);
+	}
+}
+
+/* A round takes two instances of 40 ms. Two rounds also wait for 40 ms of grace, and order the requests to end it. */
+TEST(a_crashed_node_delays_only_two_rounds)
+{
+	assert_run(run_text("validators: 7\nprotocol: pbft\nworkload: {kind: fltrain, rounds: 40, " FAST_STORE "}\n"
+						"faults: [{kind: crash, nodes: [5], from: 1 s}]\n"),
+		"completed", "decided = 40, latency_p50_s = .08 +- 1e-9, latency_max_s < .2");
+}
+
+/* Five features with a common factor. The noise of the label is uniform on [-1/2, 1/2], so half its variance is 1/24. */
+static void write_correlated_table(char *path)
+{
+	struct random_stream stream = random_stream_make(5, RANDOM_ITEM, 0);
+	FILE *file = fdopen(mkstemp(path), "w");
+	assert_non_null(file);
+	fputs("a,b,c,d,e,y\n", file);
+	for (int row = 0; row < 500; row++) {
+		const double common = 3 * random_unit(&stream);
+		double label = random_unit(&stream) - 8;
+		for (int k = 0; k < 5; k++) {
+			const double feature = common + random_unit(&stream);
+			label += k % 2 == 0 ? feature : feature / 2;
+			fprintf(file, "%.4f,", feature);
+		}
+		fprintf(file, "%.4f\n", label);
+	}
+	fclose(file);
+}
+
+TEST(slow_nodes_do_not_destabilise_a_regression)
+{
+	static const char *const rules[] = {"mean", "median"};
+	char path[] = "/tmp/synod-correlated-XXXXXX";
+	write_correlated_table(path);
+	for (size_t i = 0; i < sizeof(rules) / sizeof(*rules); i++) {
+		assert_run(run_text("validators: 7\nprotocol: raft\naggregator: %s\n"
+							"workload: {kind: fltrain, model: linear, data: %s, rounds: 150,\n"
+							"  compute: [1 s, 1 s, 1.4 s, 1 s, 1 s, 1.6 s, 1 s]}\n",
+					   rules[i], path),
+			"completed", "loss < .0833, gradient_age_mean > .1, latency_mean_s < 1.3");
+	}
+	unlink(path);
+}
+
+TEST(the_default_limits_follow_the_work)
+{
+	assert_run(
+		run_text("validators: 4\nprotocol: pbft\nworkload: {kind: fltrain, compute: 50 s, evaluate_every: 200}\n"),
+		"completed", "decided = 200, gradient_age_mean < .01, latency_p50_s = 50 +- .2");
+}
+
+/* PBFT and `none` are silent while they have no work, so a slow round needs no more messages than a quick one. */
+TEST(no_clock_ticks_before_a_timeout_is_near)
+{
+	static const char *const protocols[] = {"none", "pbft"};
+	static const char text[] = "validators: 4\nprotocol: %s\nworkload: {kind: fltrain, rounds: 6, compute: %s}\n";
+	for (size_t i = 0; i < sizeof(protocols) / sizeof(*protocols); i++) {
+		struct outcome *quick = run_text(text, protocols[i], "5 s"), *slow = run_text(text, protocols[i], "25 s");
+		assert_true(kpi(slow, "messages_per_item") < 1.1 * kpi(quick, "messages_per_item"));
+		outcome_close(quick);
+		outcome_close(slow);
+		assert_run(
+			run_text("validators: 4\nprotocol: %s\nworkload: {kind: fltrain, rounds: 4, quorum: n, patience: 12}\n"
+					 "faults: [{kind: crash, nodes: [2], from: 1 ms}]\n",
+				protocols[i]),
+			"completed", "decided = 4, latency_p50_s = 12 +- 1");
+	}
+}

@@ -1,0 +1,88 @@
+/* How the gateways end a round's waits: the grace period of `quorum: auto`, and `patience`.
+ *
+ * Each gateway measures both from the moment at which its own validator began to wait. Most rounds end long before their
+ * `patience`, so a gateway counts the first epochs of a wait by itself, and ticks only for the last few. It does not count
+ * the epochs in which faults keep the log from ordering anything, since the replicated clock would stand still too.
+ *
+ * Without a common log, the validators are in different rounds, so one of them cannot rely on the others' ticks. Its
+ * gateway asks to end the wait instead. */
+#include "node_jobs.h"
+
+static void request_end(struct outside *outside, struct fl_nodes *training, uint32_t node, enum round_wait wait)
+{
+	const uint32_t round = session_of(outside, node)->version->number;
+	nodes_submit(outside, training, node,
+		(struct command){.kind = FL_CLOSE, .subject = round, .argument = {.integer = {wait, 0}}});
+}
+
+void timeouts_see_state(struct outside *outside, struct fl_nodes *training, uint32_t node)
+{
+	const struct session *session = session_of(outside, node);
+	struct fl_node *own = &training->nodes[node];
+	const uint32_t round = session->version->number;
+	const bool waits = session->is_in_grace && round < training->n_rounds && outside_alive(outside, node);
+	if (waits && own->grace_in != round + 1) {
+		outside_after(outside, &nodes_timers[NODES_TIMER_GRACE], quorum_grace_ns(outside->longest_delay_ns),
+			nodes_subject(round + 1, node));
+	}
+	own->grace_in = waits ? round + 1 : 0;
+}
+
+bool timeouts_is_in_grace(const struct outside *outside, const void *state, uint64_t subject)
+{
+	return ((const struct fl_nodes *)state)->nodes[(uint32_t)subject].grace_in == subject >> 32;
+}
+
+void timeouts_end_grace(struct outside *outside, void *state, uint64_t subject)
+{
+	if (timeouts_is_in_grace(outside, state, subject)) {
+		request_end(outside, state, (uint32_t)subject, WAIT_GRACE);
+	}
+}
+
+/* Counts an epoch of the validator's wait, and returns their number. */
+static uint64_t count_epoch(const struct session *session, struct fl_wait *wait)
+{
+	const uint32_t round = session->version->number;
+	if (wait->round != round || wait->settling != session->settling || wait->since != session->since) {
+		*wait = (struct fl_wait){.round = round, .settling = session->settling, .since = session->since};
+	}
+	return ++wait->n_epochs;
+}
+
+/* An epoch of a round has passed at a live validator. Returns true if its gateway must tick. */
+static bool pass_epoch(struct outside *outside, struct fl_nodes *training, uint32_t node)
+{
+	const struct fltrain_shared *shared = training->shared;
+	const struct session *session = session_of(outside, node);
+	const uint64_t patience = (uint64_t)shared->settings->patience;
+	const uint64_t n_waited = count_epoch(session, &training->nodes[node].wait);
+	const uint64_t n_silent = outside->replicas_differ ? patience : patience - session_ticked_epochs(shared);
+	if (n_waited <= n_silent && training->n_settled < training->n_rounds && session_awaits_time(shared, session)) {
+		outside_awaits(outside, outside_now(outside)); /* the wait is no stall */
+	}
+	if (!outside->replicas_differ) {
+		return n_waited > n_silent;
+	}
+	if (n_waited >= patience && session_awaits_time(shared, session)) {
+		request_end(outside, training, node, session_wait(session));
+	}
+	return false;
+}
+
+void timeouts_see_epoch(struct outside *outside, struct fl_nodes *training)
+{
+	const bool is_blocked = !outside->replicas_differ && outside->ops->lacks_quorum(outside);
+	const bool all_tick = outside->replicas_differ && requests_await_start(outside, training, 0);
+	for (uint32_t i = 0; i < training->shared->n_validators; i++) {
+		const enum phase phase = session_of(outside, i)->phase;
+		bool ticks = all_tick || phase == PHASE_PREPARING;
+		if (phase != PHASE_TRAINING) {
+			training->nodes[i].wait.n_epochs = 0;
+		} else if (outside_alive(outside, i) && !is_blocked) {
+			ticks |= pass_epoch(outside, training, i);
+		}
+		training->gateways.asked[i].rests = !ticks;
+	}
+	epochs_happen(outside, &training->gateways);
+}
