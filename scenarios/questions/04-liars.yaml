@@ -5,7 +5,7 @@
 #
 # Neighbours:
 #   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}'
-#   with all ten predictions: --set workload.quorum=n --set replications=60
+#   from the first seven predictions: --set workload.quorum=7
 #   with nine validators: --set validators=9 --set 'sweep={protocol: [pbft], aggregator: [median]}'
 #   if one attacker reports ten times the weight: --set attacks.0.factor=10 --set 'sweep={protocol: [pbft], aggregator: [mean]}' --set 'zip={attacks.0.nodes: [[], [9]]}'
 #
@@ -46,6 +46,7 @@ claims:
     where: [protocol=pbft, aggregator=mean, "attacks.0.nodes=[0, 1, 2]"]
   - says: They corrupt less than a tenth of the decisions by the median.
     that: corruption_rate < 0.1
+    in: every run
     where: [protocol=pbft, aggregator=median, "attacks.0.nodes=[0, 1, 2]"]
   - says: The attackers' predictions are 50 % off.
     that: attack_size = 0.5

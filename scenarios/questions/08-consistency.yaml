@@ -60,9 +60,12 @@ claims:
   - says: After a split into halves, over a fifth of the parcels are late under every protocol.
     that: within < 0.8
     where: [workload=dimweight, case=4+4 of 8]
-  - says: Under `eventual`, over a quarter of the weights change later, even without a partition.
+  - says: Under `eventual`, over a quarter of the weights that are decided during a split into halves change later.
     that: changed_rate > 0.25
-    where: [workload=dimweight, protocol=eventual]
+    where: [workload=dimweight, protocol=eventual, case=4+4 always]
+  - says: Without a partition, no weight changes.
+    that: changed_rate = 0
+    where: [workload=dimweight, protocol=eventual, case=intact]
   - says: But even during a partition, the first weights have less than twice the error of those of Raft.
     that: mae equal
     margin: 2x

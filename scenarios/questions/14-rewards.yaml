@@ -8,7 +8,7 @@
 #   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}' --set replications=8
 #   with sealed reports: --set workload.reports=sealed --set replications=8
 #   with sealed reports between cloud regions: --set workload.reports=sealed --set 'network.latency={kind: regions, matrix: aws}' --set replications=8
-#   if the copiers are 40 ms late: --set 'faults=[{kind: slow-link, from_nodes: [7, 8, 9], delay: 40 ms}]' --set replications=8 --set 'sweep={attacks: [[{kind: honest, nodes: [7, 8, 9]}], [{kind: free-rider, nodes: [7, 8, 9]}]], workload.quorum: [auto, n]}'
+#   if the copiers are 40 ms late: --set 'faults=[{kind: slow-link, from_nodes: [7, 8, 9], delay: 40 ms}]' --set replications=8 --set 'sweep={attacks: [[{kind: honest, nodes: [7, 8, 9]}], [{kind: free-rider, nodes: [7, 8, 9]}]], workload.quorum: [7, auto]}'
 #
 # Searches, with the options of `synod explore`:
 #   three validators: --worst profit_of_attackers --liars 3 --runs 1600

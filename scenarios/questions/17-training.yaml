@@ -30,7 +30,7 @@ stop: {items: 60}
 validators: 10
 protocol: raft
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: fltrain}
+workload: {kind: fltrain, quorum: 7}
 aggregator: {kind: median, faulty: 0}
 attacks:
   - {kind: inner-product, count: 0, epsilon: 10}

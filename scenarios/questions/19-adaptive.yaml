@@ -7,7 +7,7 @@ replications: 20
 stop: {items: 30}
 validators: 7
 protocol: none
-workload: {kind: dimweight, quorum: n}
+workload: dimweight
 predictor: oracle
 attacks: [{kind: adaptive, count: 2, lowest: 0.5, highest: 2, reach: 1000}]
 sweep:

@@ -12,7 +12,7 @@ seed: 43
 replications: 5
 validators: 7
 protocol: none
-workload: {kind: readings, data: digits, shuffle: on, quorum: n}
+workload: {kind: readings, data: digits, shuffle: on}
 predictor: logistic
 aggregator: majority
 sweep:

@@ -3,11 +3,11 @@
 # Three validators with 30 % of the stake falsify a random walk, from the beginning or after 4 s. Allora learns each true
 # value after a second. The searches leave out `adaptive`, which is slow against Lua scripts, so the sweep has it.
 # Validator 0 orders the reports. Only the last search lets it censor them, or use a large stake in `twins`.
+# Decisions have no grace period (`quorum: n`), so that the server cannot choose among the reports by delaying some.
 #
 # Neighbours:
 #   if one attacker holds the 30 %: --set 'stakes=[30, 8, 8, 8, 8, 8, 8, 8, 7, 7]' --set 'sweep.attacks=[[{kind: targeted, nodes: [0], offset: 1000}], [{kind: adaptive, nodes: [0], reach: 30, steps: 2}]]'
 #   with half of the validators: --set validators=6 --set 'stakes=[3, 3, 3, 7, 7, 7]' --set replications=12
-#   with the default quorum: --set workload.quorum=auto --set replications=3
 #   if the attackers hold half of the stake: --set 'stakes=[16, 17, 17, 7, 7, 7, 7, 7, 7, 8]' --set 'sweep={aggregator: [weighted-median, chainlink], attacks: [[{kind: targeted, nodes: [0, 1, 2], offset: 1000}]]}'
 #   with a silent attacker: --set 'sweep={aggregator: [weighted-median, chainlink], attacks: [[{kind: silent, nodes: [1]}]]}'
 #   if the server is silent: --set 'sweep={aggregator: [weighted-median, chainlink], attacks: [[{kind: silent, nodes: [0]}]]}'
