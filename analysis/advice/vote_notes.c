@@ -1,7 +1,6 @@
-/* Notes on decisions that depend on the order in which reports arrive: ties, and reports that come after the quorum. */
+/* The note on reports that come after the quorum. */
 #include "rules.h"
 
-#include "workloads/items.h"
 #include "workloads/workload.h"
 
 struct counted {
@@ -38,20 +37,7 @@ static bool has_partial_quorum(const struct scenario *scenario)
 
 void vote_notes(const struct summary *summary, struct note_list *notes)
 {
-	const struct counted ties = {kpi_find(summary->kpis, "ties"), NULL};
 	const struct counted left_out = {kpi_find(summary->kpis, "reports_left_out"), has_partial_quorum};
-	if (select_count(summary, &ties)) {
-		const struct scenario *scenario = scenario_point(
-			summary->file, summary->cells->noted[0] / summary->n_replications);
-		const struct items_app *items = items_of((const void *)scenario->workload.plugin);
-		const bool has_rows = items != NULL && items->data != NULL && items->data->n_classes > 0 &&
-			items->dims != NULL && items->dims(scenario->workload.settings) > 1;
-		summary_say(summary,
-			NOTE("ties",
-				PHRASE("%s%s", most_of(summary, "ties", "item").text,
-					has_rows ? " (in at least one row of a vector)" : "")),
-			notes);
-	}
 	if (select_count(summary, &left_out)) {
 		summary_say(summary, NOTE("reports-left-out", most_of(summary, "reports_left_out", "report").text), notes);
 	}

@@ -57,8 +57,10 @@ TEST(test_ties_go_to_the_first)
 	assert_true(apply_one(two, (double[]){9, 2, 10, 8, 1, 0}, 6, 1) == 2);
 	assert_true(apply_one(two, (double[]){9, 8, 10, 2, 1, 0}, 6, 1) == 8);
 	/* equal bins: that of the first */
-	assert_true(number("majority", (double[]){7, 3, 3, 7, 5}, 5, 2) == 7);
-	assert_true(number("majority", (double[]){3, 7, 3, 7, 5}, 5, 2) == 3);
+	struct plugin_value vote = rule_make("majority");
+	set_choice(vote, "ties", 0);
+	assert_true(apply_one(vote, (double[]){7, 3, 3, 7, 5}, 5, 2) == 7);
+	assert_true(apply_one(vote, (double[]){3, 7, 3, 7, 5}, 5, 2) == 3);
 }
 
 /* Of 10 11 13 16 20 25 1000 with f = 1 the neighbours are 4, 3, 2, 1, 0 of those left: chosen are
