@@ -180,6 +180,9 @@ static bool aggregate(struct series *series, struct eval_kpis *kpis)
 	const int64_t n_given = common->n_faulty; /* `auto` follows each item */
 	struct rule_context *context = context_for(series, AGGREGATOR);
 	context->n_faulty = n_given == PARAM_AUTO_VALUE ? (series->n_network - 1) / 3 : (uint32_t)n_given;
+	if (n_given == PARAM_AUTO_VALUE && reports->n > 0) {
+		common->n_faulty = aggregator_auto_faulty(rule, reports->n);
+	}
 	char error[256];
 	if (!eval_complete(series->it, rule, reports->n, 0)) {
 		return false;

@@ -271,8 +271,8 @@ TEST(rules_that_assume_no_liar)
 {
 	only_first_is_noted("validators: 3\nfaulty: 1\nworkload: dimweight\naggregator: {kind: @}", "multi-krum", "median",
 		"`multi-krum` removes nothing and takes the mean, because its f is 0 with so few validators; add");
-	only_first_is_noted("validators: @\nworkload: dimweight\naggregator: {kind: median, before: [clipping, nnm]}", "3",
-		"4", "`nnm` removes nothing");
+	only_first_is_noted("validators: @\nworkload: dimweight\naggregator: {kind: median, before: [clipping, nnm]}", "2",
+		"3", "`nnm` removes nothing");
 	only_first_is_noted(
 		"validators: 7\nworkload: dimweight\naggregator: {kind: mda, faulty: 0}\nattacks: [{kind: random, count: @}]",
 		"1", "0", "because `aggregator.faulty` is 0");
@@ -284,7 +284,7 @@ TEST(rules_that_assume_no_liar)
 
 TEST(items_with_too_few_sources_for_a_liar)
 {
-	write_file("few.csv", "truth,a,b,c,d\n5,5,6,9,\n5,,4,5,9\n");
+	write_file("few.csv", "truth,a,b,c,d\n5,5,6,,\n5,,,5,9\n");
 	write_file("all.csv", "truth,a,b,c,d\n5,5,6,9,\n5,5,4,5,9\n");
 	const char *wanted = "aggregator (trimmed-mean) simply took the mean";
 	only_first_is_idle("workload: {kind: readings, data: @.csv}\naggregator: trimmed-mean", "few", "all", wanted);

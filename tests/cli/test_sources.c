@@ -1,6 +1,6 @@
 /* The sources of a table: their names in keys, files, tables and figures, notes about their clocks, and gaps in their
  * vectors. tests/python/test_clocks.py compares windows and ages with pandas. */
-#include "program.h"
+#include "rule_outputs.h"
 
 /* The errors are 0, 2 and 5. */
 #define THREE "truth,north,South (m),roof\n10,10,12,15\n20,20,22,25\n"
@@ -196,3 +196,16 @@ TEST(yuma_takes_a_gap_for_0)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+/* The trimmed mean of three reports is the middle one, and that of two is their mean. */
+TEST(three_sources_outvote_one)
+{
+	write_file("t.csv", "a,b,c,truth\n7,-90,9,7\n-90,9,7,7\n");
+	write_file("t.yaml", "protocol: raft\nworkload: {kind: readings, data: t.csv}\naggregator: trimmed-mean\n");
+	prints(KPI_OF("mae", ""), "0");
+	prints(KPI_OF("decided", "--set 'faults=[{kind: crash, nodes: [2]}]'"), "2");
+	prints(KPI_OF("decided", "--set workload.quorum=2"), "2");
+	prints(EVAL("7\\n-90\\n9\\n", "trimmed-mean"), "7");
+	write_file("t.csv", "a,b,c,d,e,truth\n7,-90,,9,,7\n6,,,8,,7\n");
+	prints(KPI_OF("mae", ""), "0");
+}

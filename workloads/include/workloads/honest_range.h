@@ -62,7 +62,7 @@ struct range_watch {
 	uint64_t n_over_bound;
 	const struct outside *outside;
 	struct stakes stakes;
-	uint32_t n_faulty;
+	uint32_t n_faulty, n_faulty_of_three; /* the latter is the automatic `faulty` among three reports */
 	bool weighs_by_score;
 	uint64_t n_compared, n_outside; /* numbers of decisions */
 	uint64_t n_early, n_overdue;    /* decisions for which RANGE_QUORUM is the cause, without and with `lacks_quorum` */
@@ -72,6 +72,12 @@ struct range_watch {
 /* Creates the run's watch with room for so many reports, and stores it in `outside`. */
 struct range_watch *range_watch_create(
 	struct outside *outside, const struct plugin_value *aggregator, struct stakes stakes, uint32_t n_reports);
+
+/* The automatic `faulty` if only n > 0 validators report. */
+static inline uint32_t range_auto_faulty(const struct range_watch *watch, uint32_t n)
+{
+	return n == 3 ? watch->n_faulty_of_three : (n - 1) / 3;
+}
 
 /* Does the rule itself assume `faulty` liars? Other rules have this parameter only for `before`. */
 bool range_rule_reads_faulty(const struct plugin_value *aggregator);
