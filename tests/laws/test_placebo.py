@@ -53,7 +53,7 @@ def try_case(case, folder, shown, marked):
         scenario["attacks"][0]["share"] = share
         synod = Program(folder / f"{case}-{point}", False)
         row, = json.loads(synod.run(scenario, [], *options))["rows"]
-        if not (row.get(kpi) or {}).get("n"):
+        if not (row.get(kpi) or {}).get("n") or row["false_accept_rate"]["mean"] == 1:  # nothing was detected
             continue
         is_clear = point == 1 and row["false_accept_rate"]["mean"] < 0.5 and row["honest_reject_rate"]["mean"] < 0.2
         for output, text in outputs_of(synod, kpi) if point == 0 or is_clear else ():

@@ -161,3 +161,13 @@ TEST(test_sybils)
 	outcome_close(refused);
 	outcome_close(alone);
 }
+
+/* The first attacker is rejected at once, and the second never in 12 items, which span 11 s. */
+TEST(an_undetected_attacker_counts_until_its_last_lie)
+{
+	assert_run(run_text("validators: 12\nprotocol: central\nnetwork: {latency: 1 ms}\nstop: {items: 12}\n"
+						"workload: {kind: readings, data: {kind: walk, noise: 1}, quorum: n}\n"
+						"scorer: {kind: mad, threshold: 0.0001}\n"
+						"attacks: [{kind: targeted, nodes: [3], offset: 1e9}, {kind: alie, nodes: [5], z: 0}]\n"),
+		"completed", "detection_items = 6.5, detection_s = 5.5 +- 0.01");
+}
