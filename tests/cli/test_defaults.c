@@ -277,10 +277,7 @@ TEST(probabilities_must_round_to_the_truth)
 	write_file("s.yaml", "protocol: raft\naggregator: median\nworkload: {kind: readings, data: d.csv, quorum: n}\n");
 	expect_mean("corruption_rate", "", .25, 0); /* the medians are .6, .4, .4 and .3 */
 	expect_mean("corruption_rate", "--set workload.data=e.csv", .25, 0);
-	expect_note("", "exceeds the range", false);
 	expect("$SYNOD new p --data d.csv && cat p.yaml", 0, "factor: -1, offset: 1}");
-	write_file("d.csv", "a,b,c,truth\n8.5,3,6,9\n1,4.5,7,1\n4,3,9.5,8\n");
-	expect_note("", "exceeds the range", true);
 }
 
 TEST(errors_of_coordinates_do_not_cancel)

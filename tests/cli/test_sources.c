@@ -209,3 +209,12 @@ TEST(three_sources_outvote_one)
 	write_file("t.csv", "a,b,c,d,e,truth\n7,-90,,9,,7\n6,,,8,,7\n");
 	prints(KPI_OF("mae", ""), "0");
 }
+
+/* Each source is off by 4 in a range of 10, so three typical errors would tolerate any decision in this range. */
+TEST(the_tolerated_error_stays_below_the_range)
+{
+	write_file("t.csv", "a,b,truth\n24.5,24.5,20.5\n26.5,26.5,30.5\n");
+	write_file("t.yaml", "protocol: central\nworkload: {kind: readings, data: t.csv}\naggregator: mean\n");
+	prints(KPI_OF("corruption_rate", ""), "0");
+	prints(KPI_OF("corruption_rate", "--set 'attacks=[{kind: targeted, nodes: [0], offset: 4}]'"), "0.5");
+}
