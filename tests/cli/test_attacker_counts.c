@@ -145,3 +145,9 @@ TEST(baselines_and_shared_nodes_get_no_further_attackers)
 		"t.yaml", SIZED("[]", "sweep: {attacks: [[{kind: sign-flip, count: 0}], [{kind: sign-flip, count: 1}]]}"));
 	expect("$SYNOD check t.yaml --set attacks.0.fraction=0.2", 1, "use only one of");
 }
+
+TEST(a_caption_gives_the_fraction_after_rounding)
+{
+	write_file("t.yaml", SEVEN "attacks: [{kind: inflation, fraction: 0.25}]\nsweep: {aggregator: [mean, median]}\n");
+	expect(RUN_IT("") FIGURE("--kpi mae"), 0, "28.6 % attackers"); /* 2 of 7 */
+}
