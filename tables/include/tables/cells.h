@@ -85,6 +85,11 @@ void columns_share_names(const struct csv_table *table, const struct column_prof
 bool columns_alike(const struct csv_table *table, const struct name_list *spellings,
 	const struct column_profile *profiles, size_t one, size_t other);
 
+/* Marks in belongs[0..n), n > 0, the columns that measure the same quantity as the typical one. These include a faulty sensor
+ * that often agrees with it, or that is named like the others. Returns the number of the columns whose values fit. */
+size_t columns_of_one_quantity(const struct csv_table *table, const struct name_list *spellings,
+	const struct column_profile *profiles, const size_t *columns, size_t n, bool *belongs);
+
 /* Are the cells of two columns less than half as far apart within a row as between rows? Two models of one quantity are. */
 bool column_follows(const struct csv_table *table, size_t column, size_t other, bool names);
 /* Is each of two columns the larger one in more than a tenth of the rows in which they differ? */
