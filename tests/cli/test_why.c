@@ -74,7 +74,8 @@ TEST(equivocation_bounds_and_harmless_errors_are_named)
 TEST(attackers_in_a_committee_are_a_cause)
 {
 	expect(COMMITTEE ">out; grep '^committee:.*attacker.*attacker' out && cat out", 0, "A captured committee.");
-	expect(COMMITTEE "--set workload.committee.size=2 --set attacks.0.count=2", 0, "Attackers in the committee.");
+	expect(COMMITTEE "--set workload.committee.size=2 --set workload.committee.keep=6 --set attacks.0.count=2", 0,
+		"Attackers in the committee.");
 }
 
 /* One confident source outweighs two doubtful ones: (0.4 + 0.45 + 0.95) / 3 = 0.6. */

@@ -52,13 +52,14 @@ def by_hand(scenario, crashed=()):
         for member in set(members) - set(crashed):
             found = numpy.array([measure(weights - .1 * (momentum * velocity + u), shards[member])[:2]
                                  for u in updates])
-            costs = -found[:, 1] if counts_hits else found[:, 0]
+            scores = [(-hits if counts_hits else loss, loss) for loss, hits in found]
             if member in attackers and committee.get("attackers") == "collude":
-                costs[numpy.isin(trainers, attackers)] = -counts_hits
+                scores = [(-counts_hits, -math.inf) if k in attackers else own for k, own in zip(trainers, scores)]
             if member in attackers and committee.get("attackers") == "reverse":
-                costs[costs.argsort(kind="stable")] = numpy.sort(costs)[::-1]
-            ballots.append(costs)
-        ranking = numpy.median(ballots, axis=0).argsort(kind="stable")
+                order = sorted(range(len(scores)), key=scores.__getitem__)
+                scores = [scores[order[-1 - order.index(i)]] for i in range(len(scores))]
+            ballots.append([(own[0], sum((one < own) + (one == own) / 2 for one in scores)) for own in scores])
+        ranking = numpy.lexsort(numpy.median(ballots, axis=0).T)
         aggregate = getattr(numpy, scenario["aggregator"])(updates[ranking[:committee["keep"]]], axis=0)
         velocity = momentum * velocity + aggregate
         weights = weights - .1 * velocity
@@ -98,7 +99,7 @@ class Committees(Case):
         elected = FIXED | {"kind": "elected"}
         runs = synod.run(training(), sweep={
             "workload.committee": ["none", FIXED, elected, elected | {"attackers": "collude"}]}).runs
-        numpy.testing.assert_allclose(runs["loss"], [3.008334, .199669, .271640, 10.289789], rtol=1e-5)
+        numpy.testing.assert_allclose(runs["loss"], [3.008334, .523020, .105215, 8.292326], rtol=1e-5)
         numpy.testing.assert_equal(list(runs["captured_rounds"]), [math.nan, 3, 1, 3])
 
     def test_drawn_trainings_equal_a_plain_loop(self):
@@ -160,7 +161,7 @@ class Committees(Case):
 
     def test_detection_and_rewards_follow_the_ranking(self):
         result = synod.run(training(rounds=1), rewards="proportional", record=["scores", "validators"])
-        scores = result.table("scores").sort_values("median_score")
+        scores = result.table("scores").sort_values("score", ascending=False)
         self.assertEqual(list(scores["accepted"]), [1, 1, 1, 0, 0, 0, 0])
         numpy.testing.assert_allclose(scores["score"], numpy.arange(7, 0, -1) / 7)
         self.assertEqual((result.runs["false_accept_rate"][0], result.runs["false_reject_rate"][0]), (0, .4))

@@ -1,8 +1,9 @@
 /* A committee of nodes that validates the updates of each round on its own rows, as in BFLC [li2021bflc].
  *
  * The members do not train in their round. Each one adds a ballot to its attestation, so the scores pass the protocol like
- * any other command. The round waits for the attestations of all members, at most for `patience`. The medians of the
- * scores that have arrived then rank the updates, and the ranking takes the place of a scorer's result.
+ * any other command. The round waits for the attestations of all members, at most for `patience`. Each ballot that has
+ * arrived ranks the updates. The medians of these ranks give the committee's ranking, which takes
+ * the place of a scorer's result.
  *
  * committee_choice.c has the keys and chooses the members, and committee_scores.c scores and ranks. Memory is the run's
  * arena's. */
@@ -18,6 +19,7 @@
 struct member_score {
 	uint64_t digest; /* of the update, since replicas without a common log may have different ones; 0: there was none */
 	double cost;     /* the loss, or the negated accuracy; never NaN */
+	double loss;     /* ranks updates of equal cost, since one step rarely changes an accuracy; never NaN */
 };
 
 /* The ballots that a round has got, as an immutable list. */
