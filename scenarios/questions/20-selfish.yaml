@@ -9,7 +9,7 @@
 #   with the geometric median and free training: --set aggregator=geometric-median --set costs.gradient=0
 #   with copied gradients: --set aggregator=geometric-median --set 'sweep={rewards: [{kind: proportional, outliers: mad, exclude: on}], attacks: [[{kind: honest, nodes: [6]}], [{kind: free-rider, nodes: [6]}]]}'
 #   with FoolsGold: --set aggregator=foolsgold --set replications=40
-#   with FoolsGold and a neural network: --set aggregator=foolsgold --set 'workload={kind: fltrain, model: mlp}' --set 'sweep={rewards: [proportional, tiered], attacks: [[{kind: honest, nodes: [6]}], [{kind: alie, nodes: [6], direction: up}]]}'
+#   with FoolsGold and a neural network: --set aggregator=foolsgold --set 'workload={kind: fltrain, model: mlp}' --set 'sweep={rewards: [proportional, tiered], attacks: [[{kind: honest, nodes: [6]}], [{kind: alie, nodes: [6], z: 0}]]}'
 #
 # Searches, with the options of `synod explore`:
 #   one validator: --worst profit_of_attackers --liars 1 --runs 200
@@ -32,7 +32,7 @@ sweep:
     - {kind: proportional, outliers: mad, exclude: on}
   attacks:
     - [{kind: honest, nodes: [6]}]
-    - [{kind: alie, nodes: [6], direction: up}]
+    - [{kind: alie, nodes: [6], z: 0}]
 claims:
   - says: Under all four rules, a selfish contributor earns over 2 milliether more than an honest one.
     that: profit_of_attackers higher

@@ -375,7 +375,7 @@ TEST(a_choice_that_decides_a_comparison_is_named)
 	only_first_says("", "--set workload.lazy_by=guess", "the default `workload.lazy_by`");
 	only_first_says("", "--set attacks.0.count=0", "`workload.lazy_by`");
 	expect("$SYNOD check s.yaml --set workload=vector --set 'sweep={}' --set 'attacks=[{kind: alie, count: 1}]'", 0,
-		"z: auto");
+		"z: 1.5");
 }
 
 TEST(effect_tries_the_numbers_of_a_scorer_and_leaves_out_keys_without_effect)
@@ -440,14 +440,14 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 TEST(the_legend_has_the_unstated_quorum_and_strengths)
 {
 	static const char line[] =
-		"\ndefaults that may affect the results: `aggregator` is median; `workload.quorum` is 9 of 13; `attacks.0.z` of the alie attack is 0.253; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1\n";
+		"\ndefaults that may affect the results: `aggregator` is median; `workload.quorum` is 9 of 13; `attacks.0.z` of the alie attack is 1.5; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
 	expect("$SYNOD run s.yaml -q --long -o s.h5 --force", 0, line);
 	expect("$SYNOD show s.h5 --summary --long", 0, line);
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
-		"By default: aggregator is median; workload.quorum is 9 of 13; attacks.0.z of the alie attack is 0.253; workload.tolerance is 0.1; workload.volumetric is on, so a formula replaces the model for light parcels; protocol.batch\\_delay is 0 s; protocol.window is auto, so batches grow with the load.");
+		"By default: aggregator is median; workload.quorum is 9 of 13; attacks.0.z of the alie attack is 1.5; workload.tolerance is 0.1; workload.volumetric is on, so a formula replaces the model for light parcels; protocol.batch\\_delay is 0 s; protocol.window is auto, so batches grow with the load.");
 	expect("$SYNOD run s.yaml -q --long --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
 		"\ndefaults that may affect the results: `aggregator` is median; `workload.quorum` is 3 of 4, 4 of 5, 5 of 6, ...; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load\n");
 	only_first_says("",

@@ -387,3 +387,9 @@ TEST(the_ending_of_a_script_may_have_capitals)
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);
+
+/* The honest values have the mean 10 and the standard deviation 2. */
+TEST(alie_shifts_by_default_however_few_attack)
+{
+	prints("printf '8\\n10\\n12\\n' | $SYNOD eval alie - --faulty 1", "13\n");
+}

@@ -200,14 +200,6 @@ static void only_first_is_noted(const char *format, const char *noted, const cha
 	expect("$SYNOD check s.yaml -q >out 2>&1 && ! grep 'in training\\|removes nothing\\|no attack with' out", 0, NULL);
 }
 
-TEST(alie_without_a_shift_is_no_attack)
-{
-	only_first_is_noted(
-		"validators: @\nworkload: fltrain\nattacks: [{kind: alie, count: 2}]", "8", "9", "close to the honest mean");
-	only_first_is_noted("validators: 7\nworkload: fltrain\nattacks: [{kind: alie, count: 1@}]", "", ", z: 1",
-		"close to the honest mean");
-}
-
 TEST(parts_that_mislead_in_training)
 {
 	only_first_is_noted("validators: 4\nworkload: fltrain\nattacks: [{kind: label-flip, count: @}, "

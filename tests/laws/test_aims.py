@@ -18,7 +18,7 @@ import sys
 import tempfile
 
 GAP_MAX = 0.1
-FIXED = [{"kind": kind} for kind in ("sign-flip", "inner-product", "alie", "fang")]
+FIXED = [{"kind": kind} for kind in ("sign-flip", "inner-product", "fang")] + [{"kind": "alie", "z": "auto"}]
 AIMS = [{"kind": "adaptive", "search": "quick", "aim": aim} for aim in ("against", "farthest")]
 DEFAULT = [{"kind": "adaptive"}]
 SLOW = ("crh", "foolsgold")  # one case takes many minutes

@@ -52,7 +52,7 @@ static struct said said_of(const struct outcome *outcome, int64_t item)
 /* The colluders send .180 sd above the mean of those they don't have: 7 of 10, whoever they are. */
 TEST(test_colluders_see_the_honest_ones)
 {
-	struct outcome *outcome = attacked("none", "[{kind: alie, fraction: 0.3}]", "");
+	struct outcome *outcome = attacked("none", "[{kind: alie, fraction: 0.3, z: auto}]", "");
 	for (int64_t item = 0; item < 60; item++) {
 		struct said said = said_of(outcome, item);
 		double mean = 0, squares = 0;

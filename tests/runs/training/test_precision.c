@@ -186,7 +186,7 @@ static void assert_stored_loss(void)
 {
 	struct outcome *outcome = run_text(SERVER
 		"workload: {kind: fltrain, precision: single, " NETWORK
-		", rounds: 9, local_steps: 2}\naggregator: {kind: trimmed-mean, before: nnm}\nattacks: [{kind: alie, count: 2}]\n");
+		", rounds: 9, local_steps: 2}\naggregator: {kind: trimmed-mean, before: nnm}\nattacks: [{kind: alie, count: 2, z: auto}]\n");
 	char loss[40];
 	snprintf(loss, sizeof(loss), "%.17g", kpi(outcome, "loss"));
 	assert_string_equal(loss, "0.10579762526200898");
