@@ -24,15 +24,11 @@
 #define CLASS_MAX 999
 #define ROWS_PER_CLASS 10
 #define REGRESSION_ROUNDS 1000
-#define GAIN_WANTED 0.99  /* with exact gradients; minibatches and robust aggregators lose some more */
-#define SPREAD_PER_SD 2.5 /* about the distance between the deciles of a normal distribution */
+#define GAIN_WANTED 0.99 /* with exact gradients; minibatches and robust aggregators lose some more */
 #define RATE_MAX 0.05
-#define MODEL_RADIUS 0.002 /* as a share of the labels' spread */
-#define GRADIENT_RADIUS 0.2
 #define TRAINING_SHARE 0.8 /* of the rows, by default */
 #define CLASSIFIER_ROUNDS 600
 #define CLASSIFIER_RATE 0.5
-#define CLASSIFIER_RADIUS 0.1 /* of `clipped-gossip`; with a larger one, an attacker undoes the last small steps */
 
 /* The number of names under `shards_by` in the rows that a training uses; 0: there is no such column. */
 static uint32_t count_owners(struct study *study)
@@ -238,15 +234,6 @@ static void propose_classifier(struct study *study, const struct class_sizes *si
 	}
 }
 
-/* The weights and gradients of a regression have the labels' unit, so the radius of a clipping rule follows their spread.
- * Rare large labels move the weights too, and only the standard deviation shows them. */
-static const char *with_radius(struct study *study, const char *rule, double share)
-{
-	const struct csv_table *rows = training_rows(study);
-	const double spread = rows->cells == NULL ? 0 : SPREAD_PER_SD * convergence_moments(rows, rows->n_columns - 1).sd;
-	return spread > 0 ? draft_format(&study->draft, "{kind: %s, tau: %.2g}", rule, share * spread) : rule;
-}
-
 bool study_propose_training(struct study *study, const char *file, const char *label)
 {
 	struct scenario_draft *draft = &study->draft;
@@ -275,7 +262,6 @@ bool study_propose_training(struct study *study, const char *file, const char *l
 	const char *clipping = exchanges ? "clipped-gossip" : "centered-clipping";
 	if (model != NULL && strcmp(model, "linear") == 0) {
 		propose_regression(study);
-		clipping = with_radius(study, clipping, exchanges ? MODEL_RADIUS : GRADIENT_RADIUS);
 	}
 	struct class_sizes sizes = {0};
 	if (training_has_classes(scenario->workload.settings) && training_rows(study)->cells != NULL) {
@@ -283,7 +269,6 @@ bool study_propose_training(struct study *study, const char *file, const char *l
 	}
 	if (sizes.names.n > 0 && !training_keeps_labels(scenario->workload.settings)) {
 		propose_classifier(study, &sizes, model == NULL || strcmp(model, "logistic") == 0);
-		clipping = exchanges ? draft_format(draft, "{kind: %s, tau: %g}", clipping, CLASSIFIER_RADIUS) : clipping;
 	}
 	if (exchanges && scenario->n_validators > DEGREE + 1 && !draft_is_set(draft, "network.topology")) {
 		draft_propose(draft, "network.topology", draft_format(draft, "{kind: time-varying, degree: %d}", DEGREE),

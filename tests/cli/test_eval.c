@@ -393,3 +393,13 @@ TEST(alie_shifts_by_default_however_few_attack)
 {
 	prints("printf '8\\n10\\n12\\n' | $SYNOD eval alie - --faulty 1", "13\n");
 }
+
+/* The median is 3 and the median absolute deviation 1, in any unit. One step of clipping adds (-1 - 1 + 0 + 1 + 1) / 5. */
+TEST(default_radii_follow_the_spread)
+{
+	prints("printf '1e-3\\n2e-3\\n3e-3\\n4e-3\\n90e-3\\n' | $SYNOD eval centered-clipping - | awk '{print $1 * 1e3}'",
+		"3\n");
+	prints("printf '1e3\\n2e3\\n3e3\\n3.5e3\\n90e3\\n' | $SYNOD eval clipped-gossip -", "2900\n");
+	prints("printf '.015\\n.02\\n.03\\n.035\\n.09\\n' | $SYNOD eval majority - | awk '{print $1 * 1e3}'", "25\n");
+	prints("printf '1\\n1\\n2\\n3\\n5\\n' | $SYNOD eval majority -", "1\n"); /* ratings are votes */
+}

@@ -123,7 +123,7 @@ class Graphs(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             script = Path(folder, "clipped.lua")
             script.write_text(CLIPPED_IN_LUA)
-            rules = ["clipped-gossip", clipped, {"kind": "lua", "file": script}, "mean"]
+            rules = [{"kind": "clipped-gossip", "tau": 1}, clipped, {"kind": "lua", "file": script}, "mean"]
             graphs = [[(0, 1), (1, 2), (1, 3), (3, 4)], {"kind": "time-varying", "directed": True}]
             result = synod.run({"validators": 5, "protocol": "exchange", "workload": {"kind": "fltrain", "rounds": 8},
                                 "attacks": [{"kind": "sign-flip", "nodes": [3], "about": "model"}]},

@@ -239,9 +239,10 @@ TEST(test_centered_clipping_by_hand)
 
 TEST(test_majority_and_weights)
 {
-	assert_near(number("majority", (double[]){.9, 1.1, 1.2, 2, 2, 5}, 6, 2), 3.2 / 3, 1e-15);
 	struct plugin_value wide = rule_make("majority");
 	double out;
+	set_real(wide, "bin", 1);
+	assert_near(apply_one(wide, (double[]){.9, 1.1, 1.2, 2, 2, 5}, 6, 2), 3.2 / 3, 1e-15);
 	set_real(wide, "bin", 4);
 	assert_near(apply_one(wide, (double[]){1, 2.1, 3, 5, 7}, 5, 1), 10.1 / 3, 1e-15);
 	const struct rows rows = {3, 1, (double[]){1, 2, 6}, (double[]){1, 1, .5}, NULL, NULL};

@@ -388,6 +388,7 @@ TEST(test_clipping_starts_at_the_last_answer)
 	struct rows rows = {.n = 3, .dims = 1, .values = values};
 	double out;
 	set_choice(rule, "start", 1);
+	set_real(rule, "tau", 1);
 	set_int(rule, "iterations", 1);
 	aggregator_apply(&rule, &rows, 1, &out, &arena);
 	assert_near(out, 1, 1e-15);

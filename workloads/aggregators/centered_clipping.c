@@ -8,7 +8,7 @@ enum start { START_MEDIAN, START_PREVIOUS };
 
 struct clipping_settings {
 	struct aggregator_common common;
-	double tau;
+	double tau; /* negative: auto */
 	int64_t iterations;
 	int start;
 };
@@ -29,13 +29,14 @@ static void centered_clipping_aggregate(
 	} else {
 		memset(out, 0, rows->dims * sizeof(*out));
 	}
+	const double tau = own->tau > 0 ? own->tau : rows_median_distance(rows, out, scratch);
 	for (int64_t step = 0; step < own->iterations; step++) {
 		memset(sum, 0, rows->dims * sizeof(*sum));
 		for (uint32_t i = 0; i < rows->n; i++) {
 			const double *row = row_at(rows, i);
 			double distance = row_direction(out, row, rows->dims, unit);
 			for (uint32_t k = 0; k < rows->dims; k++) {
-				sum[k] += (distance <= own->tau ? row[k] - out[k] : own->tau * unit[k]) / rows->n;
+				sum[k] += (distance <= tau ? row[k] - out[k] : tau * unit[k]) / rows->n;
 			}
 		}
 		for (uint32_t k = 0; k < rows->dims; k++) {
@@ -48,10 +49,11 @@ static const struct param clipping_params[] = {
 	AGGREGATOR_PARAMS("before = nnm|arc",
 		"assumed number of attackers, which must be less than half of the predictions. The aggregator itself ignores "
 		"it, but the pre-aggregation steps `nnm` and `arc` use it (see `before`)"),
-	{PARAM(REAL, "tau", struct clipping_settings, tau), .flags = PARAM_IN_LEGEND | PARAM_EXCLUDE_MIN, .max = 1e300,
-		.fallback = "1", .facts = "clips to a radius",
+	{PARAM(REAL, "tau", struct clipping_settings, tau), .flags = PARAM_IN_LEGEND | PARAM_EXCLUDE_MIN | PARAM_AUTO,
+		.max = 1e300, .fallback = "auto", .facts = "clips to a radius",
 		.help = "clipping radius, in the predictions' unit. A prediction that is farther from the current estimate "
-				"is treated as if it were at this distance"},
+				"is treated as if it were at this distance. auto: the median distance of the predictions from the "
+				"initial estimate, so that the radius follows their spread"},
 	{PARAM(INT, "iterations", struct clipping_settings, iterations), RANGE(1, 1000000), .fallback = "3",
 		.help = "number of iterations"},
 	{PARAM(CHOICE, "start", struct clipping_settings, start), .choices = "median|previous", .fallback = "median",

@@ -3,6 +3,7 @@
 
 #include "base/sort_order.h"
 
+#include <float.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -170,4 +171,13 @@ double row_direction(const double *from, const double *to, uint32_t dims, double
 	double length = sqrt(sum);
 	kernels()->divide(unit, dims, length);
 	return largest * length * 2;
+}
+
+double rows_median_distance(const struct rows *rows, const double *from, struct arena *scratch)
+{
+	double *distances = arena_array(scratch, double, rows->n), *unit = arena_array(scratch, double, rows->dims);
+	for (uint32_t i = 0; i < rows->n; i++) {
+		distances[i] = fmin(row_direction(from, row_at(rows, i), rows->dims, unit), DBL_MAX);
+	}
+	return median_in_place(distances, rows->n);
 }
