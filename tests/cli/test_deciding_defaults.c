@@ -89,8 +89,9 @@ TEST(limits_that_are_no_timers_are_named)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nstop: {items: 20}\n"
 		"workload: {kind: jobs, workers: 40, arrivals: 0.2 /s, work: 60 s, epoch: 1 s}\n");
-	expect_named("--kpi jobs_completed", "workload.due");
-	expect_named("--kpi jobs_completed --set workload.due=1000", "");
+	expect_named("--kpi jobs_completed", "");
+	expect_named("--kpi jobs_completed --set workload.speed=3", "workload.due"); /* some workers are far too slow */
+	expect_named("--kpi jobs_completed --set workload.speed=3 --set workload.due=300", "");
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nstop: {items: 30}\nworkload: {kind: requests, arrivals: 0.2 /s}\n"
 		"network: {latency: 1 s}\n");

@@ -216,3 +216,11 @@ TEST(unfit)
 			"validators: 4\nprotocol: raft\nworkload: %s\nattacks: [{kind: re-rate, count: 1}]\n", workloads[i]));
 	}
 }
+
+/* Of exponentially distributed jobs, fewer than 2 % take five times their mean, even at the slower workers. */
+TEST(long_jobs_get_long_deadlines)
+{
+	assert_run(run_text("validators: 4\nprotocol: central\nstop: {items: 20}\n"
+						"workload: {kind: jobs, workers: 30, arrivals: 2 /min, work: 100 s, epoch: 2 s}\n"),
+		"completed", "jobs_completed > 17");
+}

@@ -11,9 +11,23 @@
 #include <math.h>
 #include <stdio.h>
 
+#define EPOCHS_MAX 1e9
+#define DUE_IN_MEAN_WORK 5 /* 0.7 % of exponentially distributed jobs take longer */
+#define DUE_EPOCHS_MIN 20  /* leaves time for the commands of a short job, each of which awaits a poll */
+
+static void choose_deadlines(struct jobs *jobs)
+{
+	const double epochs = ceil(DUE_IN_MEAN_WORK * (double)jobs->work_ns / (double)jobs->epoch_ns);
+	const int64_t due = (int64_t)fmin(fmax(epochs, DUE_EPOCHS_MIN), EPOCHS_MAX);
+	jobs->due = jobs->due == PARAM_AUTO_VALUE ? due : jobs->due;
+	jobs->patience = jobs->patience == PARAM_AUTO_VALUE ? due / 2 : jobs->patience;
+	jobs->grace = jobs->grace == PARAM_AUTO_VALUE ? due : jobs->grace;
+}
+
 static bool finish(void *settings, const struct shape *shape, const char **param, char error[256])
 {
 	struct jobs *jobs = settings;
+	choose_deadlines(jobs);
 	if (!item_finish(&jobs->common, shape, param, error)) {
 		return false;
 	}
@@ -344,12 +358,15 @@ static const struct param params[] = {
 		"requester"),
 	INT("minimum", minimum, 0, REPUTATION_MAX, "400",
 		"minimum reputation (0 to 1000) that a worker needs to get a job"),
-	INT("due", due, 1, 1e9, "20", "time allowed for a job, in epochs (clock ticks of length `epoch`)"),
-	INT("patience", patience, 1, 1e9, "10",
-		"number of epochs after which a requester withdraws a job that no worker has taken"),
-	INT("grace", grace, 0, 1e9, "20",
-		"grace period after a job's deadline, in epochs. If the job is still unfinished after it, the "
-		"requester has the job marked as expired"),
+	{PARAM(INT, "due", struct jobs, due), .flags = PARAM_AUTO, RANGE(1, EPOCHS_MAX), .fallback = "auto",
+		.help = "time allowed for a job, in epochs (clock ticks of length `epoch`). auto: five times `work`, but at "
+				"least 20 epochs"},
+	{PARAM(INT, "patience", struct jobs, patience), .flags = PARAM_AUTO, RANGE(1, EPOCHS_MAX), .fallback = "auto",
+		.help = "number of epochs after which a requester withdraws a job that no worker has taken. auto: half of the "
+				"automatic `due`"},
+	{PARAM(INT, "grace", struct jobs, grace), .flags = PARAM_AUTO, RANGE(0, EPOCHS_MAX), .fallback = "auto",
+		.help = "grace period after a job's deadline, in epochs. If the job is still unfinished after it, the "
+				"requester has the job marked as expired. auto: the automatic `due`"},
 	DURATION("work", work_ns, "4 s", "mean time that a job takes (exponentially distributed)"),
 	REAL("speed", speed_sigma, 0, 10, "0.25",
 		"how much the workers' speeds differ: the sigma of a lognormal distribution with median 1"),
