@@ -81,6 +81,7 @@ DO(no_more_items, (struct outside * outside), outside)
 CALL(uint32_t, item_of, (const struct outside *outside, transaction_id command), outside, command)
 DO(move, (struct outside * outside, uint32_t item, uint32_t client), outside, item, client)
 DO(truth, (struct outside * outside, uint32_t item, double truth), outside, item, truth)
+DO(too_far, (struct outside * outside, uint32_t item), outside, item)
 DO(settled, (struct outside * outside, uint32_t item, double value, struct log_place place), outside, item, value,
 	place)
 DO(came_to, (struct outside * outside, uint32_t validator, uint32_t item, double value), outside, validator, item,

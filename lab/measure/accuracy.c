@@ -42,7 +42,7 @@ static double squared(const struct lab *lab, const struct lab_item *item)
 
 static double is_corrupted(const struct lab *lab, const struct lab_item *item)
 {
-	return exceeds_tolerance(lab->common, item->value, item->truth);
+	return item->is_too_far || exceeds_tolerance(lab->common, item->value, item->truth);
 }
 
 KPI_IS(mae, mean_of(run->lab, error))
@@ -67,8 +67,9 @@ const struct kpi_table accuracy_kpis = {
 				.help =
 					"fraction of decisions too far from the true value, that is, abs(value - truth) > tolerance * "
 					"abs(truth). In the `readings` workload the error must also exceed `max_error`, and in the `vector` "
-					"workload it must also exceed three standard deviations of a validator's noise. A vector is judged "
-					"by the mean of its components, so errors in different components can cancel"},
+					"workload it must also exceed three standard deviations of a validator's noise. A vector is also "
+					"corrupted if the root mean square of its components' errors exceeds these limits, so errors of "
+					"opposite signs do not cancel"},
 			{0}},
 	.view = VIEW_CLIENTS,
 };
@@ -81,7 +82,8 @@ static double mean_worst(const struct lab *lab, bool counts_corrupted)
 	for (size_t i = 0; worst != NULL && i < lab->items->n; i++) {
 		const double error = worst_case_error(worst, i);
 		if (!isnan(error)) {
-			sum += counts_corrupted ? error > tolerated_error(lab->common, item_of(lab, i)->truth) : error;
+			const struct lab_item *item = item_of(lab, i);
+			sum += counts_corrupted ? item->is_too_far || error > tolerated_error(lab->common, item->truth) : error;
 			n++;
 		}
 	}

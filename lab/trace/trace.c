@@ -538,7 +538,9 @@ double trace_truth(const struct trace_run *run, uint32_t item)
 
 bool trace_is_corrupted(const struct trace_run *run, uint32_t item, double value)
 {
-	return exceeds_tolerance(run->lab->common, value, trace_truth(run, item));
+	const struct lab_item *decided = item_of(run->lab, item);
+	return (decided->is_too_far && value == decided->value) ||
+		exceeds_tolerance(run->lab->common, value, trace_truth(run, item));
 }
 
 bool trace_is_member(const struct trace_run *run, uint32_t validator)

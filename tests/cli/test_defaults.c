@@ -288,8 +288,8 @@ TEST(errors_of_coordinates_do_not_cancel)
 		"validators: 4\nprotocol: raft\naggregator: mean\nstop: {items: 9}\nworkload: {kind: vector, dims: 3, noise: 0.001, quorum: n}\nattacks: [{kind: lua, file: l.lua, count: 1}]\n");
 	expect_mean("row_mae", "", (15 + 0 + 15) / 3., .01);
 	expect_note("", "row MAE", true);
-	expect_note("", "measures each coordinate", true);
-	expect_note("--set aggregator=median", "measures each coordinate", false);
+	expect_mean("corruption_rate", "", 1, 0);
+	expect_mean("corruption_rate", "--set aggregator=median --set workload.tolerance=1", 0, 0);
 }
 
 TEST(a_plain_server_shows_its_models_and_names_ignored_keys)

@@ -283,14 +283,6 @@ TEST(items_with_too_few_sources_for_a_liar)
 	only_first_is_idle("workload: {kind: readings, data: few.csv}\naggregator: @", "trimmed-mean", "median", wanted);
 }
 
-TEST(errors_that_cancel_within_a_vector)
-{
-	write_file("v.csv", "truth,a,b,c,d\n5,5,5,5,21\n5,5,5,5,-3\n5,5,5,5,-3\n");
-	only_first_is_idle("workload: {kind: readings, data: v.csv, quorum: n, vector: 3, max_error: @}\naggregator: mean",
-		"3", "5", "`row_mae`, which measures each row");
-	expect("grep row_mae out | grep note", 1, NULL);
-}
-
 TEST(baselines_get_no_note)
 {
 	notes("attacks: [{kind: targeted, count: 0, from: 900 s}, {kind: honest, count: 1}]", NULL);

@@ -218,3 +218,13 @@ TEST(the_tolerated_error_stays_below_the_range)
 	prints(KPI_OF("corruption_rate", ""), "0");
 	prints(KPI_OF("corruption_rate", "--set 'attacks=[{kind: targeted, nodes: [0], offset: 4}]'"), "0.5");
 }
+
+/* The first vector has the errors 4 and -4, and the second 0.5 and -0.5. Swapped classes have the right mean too. */
+TEST(errors_of_a_vector_do_not_cancel)
+{
+	write_file("t.csv", "a,b,truth\n14,14,10\n16,16,20\n10.5,10.5,10\n19.5,19.5,20\n");
+	write_file("t.yaml", "protocol: central\nworkload: {kind: readings, data: t.csv, vector: 2}\n");
+	prints(KPI_OF("corruption_rate", "--set workload.max_error=1"), "0.5");
+	write_file("t.csv", "a,b,truth\nup,up,down\ndown,down,up\n");
+	prints(KPI_OF("corruption_rate", ""), "1");
+}
