@@ -228,3 +228,14 @@ TEST(errors_of_a_vector_do_not_cancel)
 	write_file("t.csv", "a,b,truth\nup,up,down\ndown,down,up\n");
 	prints(KPI_OF("corruption_rate", ""), "1");
 }
+
+/* Trusting an honest source leaves out the two attackers, wherever they are. */
+TEST(monna_trusts_an_honest_validator_by_default)
+{
+	write_file("t.csv", "a,b,c,d,e,f,g,truth\n5,5,5,5,5,5,5,5\n");
+	write_file("t.yaml",
+		"protocol: central\nworkload: {kind: readings, data: t.csv, quorum: n}\naggregator: monna\n"
+		"attacks: [{kind: targeted, offset: 50}]\n");
+	prints(KPI_OF("mae", "--set 'attacks.0.nodes=[0, 1]'"), "0");
+	prints(KPI_OF("mae", "--set attacks.0.count=2 --set replications=20") " | uniq", "0");
+}

@@ -11,7 +11,7 @@
 
 struct monna_settings {
 	struct aggregator_common common;
-	int64_t trusted; /* a participant */
+	int64_t trusted; /* a participant. The laboratory resolves `auto` for each run; otherwise it is the first */
 };
 
 /* A bucket may contain lies, so the centre is the participant's row from before any bucketing. */
@@ -37,7 +37,7 @@ static void aggregate_rows(
 	struct near_row *order = arena_array(scratch, struct near_row, rows->n);
 	bool *taken = arena_array(scratch, bool, rows->n);
 	double *centre = arena_array(scratch, double, rows->dims);
-	find_centre(rows, own->trusted, centre, scratch);
+	find_centre(rows, own->trusted == PARAM_AUTO_VALUE ? 0 : own->trusted, centre, scratch);
 	double *distances = arena_array(scratch, double, rows->n);
 	kernels()->distances_from(centre, rows_starts(rows, scratch), rows->n, rows->dims, distances);
 	for (uint32_t i = 0; i < rows->n; i++) {
@@ -61,11 +61,12 @@ static const struct param params[] = {
 	AGGREGATOR_PARAMS(NULL,
 		"number f of predictions to leave out, starting with the farthest from the trusted one; 0 gives the "
 		"plain mean"),
-	{PARAM(INT, "trusted", struct monna_settings, trusted), .flags = PARAM_IN_LEGEND, .unit = "validator",
-		.max = SIM_NODES_MAX, .fallback = "0", .facts = "trusts a validator",
+	{PARAM(INT, "trusted", struct monna_settings, trusted), .flags = PARAM_AUTO, .unit = "validator",
+		.max = SIM_NODES_MAX, .fallback = "auto", .facts = "trusts a validator",
 		.when = "the protocol offers shared reports",
 		.help = "index of the trusted validator or, in `synod eval`, of the trusted row, starting at 0. If its "
-				"prediction is missing, the median is used instead"},
+				"prediction is missing, the median is used instead. auto: the first validator that does not attack in "
+				"the run, or the first row"},
 	PARAM_END,
 };
 
