@@ -44,7 +44,9 @@ void attester_download(struct outside *outside, struct fl_nodes *training, uint3
 			training->shared, session->version, session->rows, session->origins, &scratch);
 		committee_score(training->shared, session->version, node, updates, (void *)(own->held_blobs + n_words));
 		arena_finish(&scratch);
-		last = sim_time_add(last, (own->n_scored - own->n_lacking) * training->shared->committee->compute_ns);
+		const sim_time testing_ns = (own->n_scored - own->n_lacking) * training->shared->committee->compute_ns;
+		outside->findings->training_s += sim_time_to_s(testing_ns);
+		last = sim_time_add(last, testing_ns);
 	}
 	outside_timer(outside, &nodes_timers[NODES_TIMER_FETCHED], last, nodes_subject(++own->n_fetched, node));
 }
