@@ -314,18 +314,6 @@ TEST(equal_attackers_are_not_blamed_for_a_scorer_without_a_spread)
 	only_first_says("", "--set scorer=ten.lua", "most reports were identical");
 }
 
-TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
-{
-	write_file("s.yaml",
-		"validators: 7\nprotocol: raft\nworkload: {kind: dimweight, quorum: n}\nstop: {items: 20}\nattacks: [{kind: targeted, count: 2}]\n");
-	only_first_says("--set 'workload={kind: readings, data: walk}'",
-		"--set 'workload={kind: readings, data: {kind: walk, noise: 0}}'", "the default `workload.data.noise` is 0");
-	only_first_says("--set 'workload={kind: readings, data: walk}'",
-		"--set 'workload={kind: readings, data: walk, noise: 5}'", "the exact truth");
-	only_first_says("--set 'workload={kind: readings, data: walk}' --set 'attacks=[{kind: alie, count: 2}]'",
-		"--set 'workload={kind: readings, data: walk}' --set attacks.0.count=0", "the exact truth");
-}
-
 /* The automatic limit is three standard deviations of the noise. */
 TEST(a_tolerance_that_follows_the_swept_noise_gets_a_note)
 {

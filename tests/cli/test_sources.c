@@ -239,3 +239,15 @@ TEST(monna_trusts_an_honest_validator_by_default)
 	prints(KPI_OF("mae", "--set 'attacks.0.nodes=[0, 1]'"), "0");
 	prints(KPI_OF("mae", "--set attacks.0.count=2 --set replications=20") " | uniq", "0");
 }
+
+/* The mean of four errors with the standard deviation 0.002 is off by 0.001 * sqrt(2 / pi) = 0.0008 on average. */
+TEST(a_walk_has_noise_unless_the_user_sets_any)
+{
+	write_file("t.yaml",
+		"protocol: central\nworkload: {kind: readings, quorum: n, data: {kind: walk, start: -2}}\n"
+		"aggregator: mean\nstop: {items: 900}\n");
+	prints(KPI_OF("mae", "") " | awk '{print int($1 * 1e4 + 0.5)}'", "8");
+	prints(KPI_OF("mae", "--set workload.noise=0"), "0");
+	prints(KPI_OF("mae", "--set workload.data.shared_noise=0"), "0");
+	prints(KPI_OF("mae", "--set 'sweep={workload.noise: [auto, 0]}'") " | awk '{print ($1 > 0)}'", "1 0");
+}

@@ -8,7 +8,7 @@ ALL_TESTS_WITH(make_folder, remove_folder);
 	"validators: 7\nprotocol: pbft\nstakes: [2, 4, 1, 1, 2, 5, 5]\naggregator: weighted-median\n" \
 	"network: {latency: 5 ms}\nfaults: [{kind: slow-link, from_nodes: [5, 6], delay: 50 ms}]\n"
 #define LIARS "attacks: [{kind: targeted, nodes: [0, 1], offset: 40}]\n"
-#define STILL "workload: {kind: readings, data: {kind: walk, sd: 0}}\nstop: {items: 3}\n"
+#define STILL "workload: {kind: readings, data: {kind: walk, sd: 0, noise: 0}}\nstop: {items: 3}\n"
 
 TEST(liars_with_less_than_a_third_of_the_stake_lose)
 {

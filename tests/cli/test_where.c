@@ -5,7 +5,7 @@ static int prepare(void **state)
 {
 	int status = make_folder(state);
 	write_file("s.yaml",
-		"validators: 7\nworkload: {kind: readings, quorum: n}\naggregator: median\nstop: {items: 3}\n"
+		"validators: 7\nworkload: {kind: readings, noise: 0, quorum: n}\naggregator: median\nstop: {items: 3}\n"
 		"attacks: [{kind: targeted, offset: 50}]\nrecord: [decisions]\nreplications: 2\n"
 		"sweep: {protocol: [none, pbft], attacks.0.count: [1, 2, 3, 4], network.latency: [900 us, 9 ms, 0.1 s]}\n");
 	expect("$SYNOD run s.yaml -q -o s.h5", 0, NULL);
@@ -78,7 +78,7 @@ TEST(an_inclusive_bound_must_have_been_run)
 TEST(zero_does_not_support_every_ratio)
 {
 	write_file("z.yaml",
-		"validators: 20\nprotocol: none\nworkload: {kind: readings, quorum: n}\nstop: {items: 20}\nreplications: 20\n"
+		"validators: 20\nprotocol: none\nworkload: {kind: readings, noise: 0, quorum: n}\nstop: {items: 20}\nreplications: 20\n"
 		"attacks: [random]\nsweep: {aggregator: [mean, median], attacks.0.count: [0, 2]}\n");
 	expect(ZERO("that: corruption_rate lower, margin: 2x" LOWER), 0, "supported: x");
 	expect(ZERO("that: corruption_rate lower, margin: 6x" LOWER), 0, "rare events"); /* the bound of 0 is 19.7 % */

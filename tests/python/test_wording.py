@@ -58,7 +58,7 @@ class Wording(unittest.TestCase):
         cls.usual = observed("SYNOD")
 
     def test_other_words_change_no_record_and_no_data(self):
-        self.assertGreater(len({note[0] for usual in self.usual for note in usual["notes"]}), 11)
+        self.assertGreater(len({note[0] for usual in self.usual for note in usual["notes"]}), 8)
         self.assertIn("may depend on the default", self.usual[0]["claims"])
         for usual, other in zip(self.usual, observed("REWORDED")):
             self.assertTrue(other["texts"] and all("reworded: " in text for text in other["texts"]))

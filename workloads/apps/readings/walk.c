@@ -10,7 +10,8 @@
 
 #define PERIODS_DEFAULT 1000
 #define VALIDATORS_DEFAULT 4
-#define JUMPS_MAX 1000 /* in a period, on average */
+#define NOISE_OF_START .001 /* the automatic noise; it follows the unit, but not a sweep of `sd` or `every` */
+#define JUMPS_MAX 1000      /* in a period, on average */
 
 /* The change of the truth in this time. */
 static double change(const struct walk *walk, double seconds, struct random_stream *stream)
@@ -36,18 +37,42 @@ void walk_draw(const struct walk *walk, uint64_t seed, uint64_t number, struct w
 	period->end = value + change(walk, (1 - offset) * step_s, &stream);
 }
 
+static double variance_per_s(const struct walk *walk)
+{
+	return walk->sd * walk->sd + walk->jump_rate * walk->jump_sd * walk->jump_sd;
+}
+
+/* Of a report's error. Noise that is still `auto` is left out. */
+static double noise_variance(const struct walk *walk)
+{
+	const double own = fmax(walk->noise, 0), shared = fmax(walk->shared_noise, 0);
+	return own * own + shared * shared;
+}
+
+void walk_choose_noise(struct walk *walk, bool has_other_noise)
+{
+	if (walk->noise < 0 && walk->shared_noise < 0 && !has_other_noise) {
+		walk->noise = walk->start == 0 ? walk->sd : NOISE_OF_START * fabs(walk->start);
+	}
+	walk->noise = fmax(walk->noise, 0);
+	walk->shared_noise = fmax(walk->shared_noise, 0);
+}
+
+double walk_tolerated_error(const struct walk *walk)
+{
+	const double noise = noise_variance(walk);
+	return rounded_for_people(3 * sqrt(noise > 0 ? noise : variance_per_s(walk) * sim_time_to_s(walk->every_ns)));
+}
+
 void walk_describe(const struct walk *walk, struct readings_data *data, struct arena *arena)
 {
 	struct walk *copy = arena_new(arena, struct walk);
 	*copy = *walk;
-	const double period_s = sim_time_to_s(walk->every_ns), lasts_s = PERIODS_DEFAULT * period_s;
-	const double variance_per_s = walk->sd * walk->sd + walk->jump_rate * walk->jump_sd * walk->jump_sd;
-	const double noise = walk->noise * walk->noise + walk->shared_noise * walk->shared_noise;
-	const double reach = 3 * sqrt(variance_per_s * lasts_s + noise);
+	const double lasts_s = PERIODS_DEFAULT * sim_time_to_s(walk->every_ns);
+	const double reach = 3 * sqrt(variance_per_s(walk) * lasts_s + noise_variance(walk));
 	data->walk = copy;
 	data->quantity = "value";
 	data->timed = data->is_series = true;
-	data->typical_error = rounded_for_people(3 * sqrt(noise > 0 ? noise : variance_per_s * period_s));
 	data->facts = (struct items_data){
 		.n_validators = VALIDATORS_DEFAULT,
 		.n_items = INT64_MAX,
@@ -65,26 +90,24 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 	return walk->jump_rate * sim_time_to_s(walk->every_ns) <= JUMPS_MAX;
 }
 
-#define SIZE(name_, member_, fallback_, help_) \
-	{ \
-		PARAM(REAL, name_, struct walk, member_), .max = 1e100, .fallback = fallback_, .help = help_ \
-	}
-
 static const struct param params[] = {
 	{PARAM(DURATION, "every", struct walk, every_ns), RANGE(1e3, 9e15), .fallback = "1 s", .unit = "s",
 		.help = "time between successive readings of the walk"},
 	{PARAM(REAL, "start", struct walk, start), RANGE(-1e100, 1e100), .fallback = "100",
 		.help = "initial value of the walk"},
-	SIZE("sd", sd, "0.1", "standard deviation of the walk's change over one second, excluding jumps"),
+	{PARAM(REAL, "sd", struct walk, sd), .max = 1e100, .fallback = "0.1",
+		.help = "standard deviation of the walk's change over one second, excluding jumps"},
 	{PARAM(REAL, "drift", struct walk, drift), RANGE(-1e100, 1e100), .fallback = "0",
 		.help = "mean change of the walk per second"},
 	{PARAM(RATE, "jumps", struct walk, jump_rate), .max = 1e9, .fallback = "0 /s", .unit = "1/s",
 		.help = "mean number of jumps per second"},
 	{PARAM(REAL, "jump_sd", struct walk, jump_sd), .max = 1e100, .fallback = "1", .when = "jumps > 0",
 		.help = "standard deviation of a jump"},
-	SIZE("noise", noise, "0", "standard deviation of each source's independent measurement error"),
-	SIZE("shared_noise", shared_noise, "0",
-		"standard deviation of a measurement error that is common to all sources in a reading"),
+	{PARAM(REAL, "noise", struct walk, noise), .flags = PARAM_AUTO, .max = 1e100, .fallback = "auto",
+		.help = "standard deviation of each source's independent measurement error. auto: 0.1 % of `start`, or `sd` "
+				"if `start` is 0. If you set `shared_noise` or `workload.noise`, then `auto` is 0"},
+	{PARAM(REAL, "shared_noise", struct walk, shared_noise), .flags = PARAM_AUTO, .max = 1e100, .fallback = "auto",
+		.help = "standard deviation of a measurement error that is common to all sources in a reading; auto: 0"},
 	PARAM_END,
 };
 
