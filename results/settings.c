@@ -7,6 +7,7 @@
 #include "sim/arena.h"
 
 #include <assert.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -324,6 +325,20 @@ struct point_settings *settings_read(const char *text)
 		sort_stable(settings->all[i].ranges, settings->all[i].n_ranges, sizeof(struct point_range), compare_firsts);
 	}
 	return settings;
+}
+
+#define EQUAL_TOLERANCES_RATIO 1.1 /* estimates from the same data differ a little between points */
+
+bool settings_tolerances_differ(const struct point_settings *settings)
+{
+	const size_t n_points = strtoull(settings_get(settings, 0, "summary.points"), NULL, 10);
+	double least = INFINITY, most = 0;
+	for (size_t point = 0; point < n_points; point++) {
+		const double tolerance = strtod(settings_get(settings, point, "summary.tolerance"), NULL);
+		least = tolerance > 0 ? fmin(least, tolerance) : least;
+		most = fmax(most, tolerance);
+	}
+	return most > EQUAL_TOLERANCES_RATIO * least;
 }
 
 bool settings_price_work(const struct point_settings *settings)

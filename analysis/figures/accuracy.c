@@ -129,7 +129,9 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	const char *chosen = job->request->kpi;
 	for (size_t k = 0; k < (chosen != NULL ? 1 : MAX_KPIS); k++) {
 		struct shown_kpi *kpi = job_kpi(job, chosen != NULL ? chosen : kpi_as_in_table(job->frame, kpis[k]));
-		if (kpi != NULL) {
+		const bool is_unfair = chosen == NULL && strcmp(kpis[k], "corruption_rate") == 0 &&
+			settings_tolerances_differ(job->frame->settings);
+		if (kpi != NULL && !is_unfair) {
 			sets[accuracy.n] = kpi->values;
 			accuracy.kpis[accuracy.n++] = kpi;
 		}

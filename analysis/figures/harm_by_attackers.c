@@ -201,7 +201,7 @@ static bool read_kpis(struct severity *severity, const struct figure_job *job)
 {
 	const char *asked = job->request->kpi;
 	struct curves *curves = severity->curves;
-	curves->kpis[0] = job_kpi(job, asked != NULL ? asked : "corruption_rate");
+	curves->kpis[0] = job_kpi(job, asked != NULL ? asked : kpi_of_harm(job->frame));
 	struct shown_kpi *unsafe = asked == NULL && frame_highest(job->frame, "unsafe") > 0 ? job_kpi(job, "unsafe") : NULL;
 	curves->kpis[curves->kpis[0] == NULL ? 0 : 1] = unsafe;
 	if (curves->kpis[0] == NULL) {

@@ -140,6 +140,9 @@ const char *influence_default_kpi(const struct frame *frame)
 	if (schema_find(frame->schema, LIMIT_KPI) >= 0) {
 		return LIMIT_KPI;
 	}
+	if (settings_tolerances_differ(frame->settings)) {
+		return "mae";
+	}
 	const bool varies = frame_lowest(frame, "corruption_rate") < frame_highest(frame, "corruption_rate");
 	return varies ? "corruption_rate" : "latency_mean_s";
 }

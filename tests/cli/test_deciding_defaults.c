@@ -314,16 +314,6 @@ TEST(equal_attackers_are_not_blamed_for_a_scorer_without_a_spread)
 	only_first_says("", "--set scorer=ten.lua", "most reports were identical");
 }
 
-/* The automatic limit is three standard deviations of the noise. */
-TEST(a_tolerance_that_follows_the_swept_noise_gets_a_note)
-{
-	write_file("s.yaml",
-		"validators: 4\nprotocol: raft\nworkload: {kind: readings, data: {kind: walk, noise: 1}}\nstop: {items: 10}\n"
-		"attacks: [{kind: targeted, count: 1, offset: 2}]\nsweep: {workload.data.noise: [2, 0.5]}\n");
-	only_first_says("", "--set workload.max_error=1", "ranges from 1.5 to 6 in this sweep");
-	only_first_says("", "--set 'sweep={validators: [4, 7]}'", "grows with the noise");
-}
-
 TEST(a_table_of_single_runs_says_so)
 {
 	write_file("s.yaml", "validators: 4\nworkload: requests\nstop: {items: 5}\nsweep: {protocol: [raft, pbft]}\n");

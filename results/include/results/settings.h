@@ -46,6 +46,9 @@ bool settings_have_fact(const struct point_settings *settings, size_t point, con
 
 /* Has a predictor, a scorer or an aggregator a cost at some point? The default outputs then show the CPU time. */
 bool settings_price_work(const struct point_settings *settings);
+/* Do the points have different automatic tolerances? These grow with the noise, so more noise would seem to corrupt fewer
+ * decisions. The default outputs then show the error instead of `corruption_rate`. O(points). */
+bool settings_tolerances_differ(const struct point_settings *settings);
 
 /* Is the key GROUP, or does it begin with GROUP and a dot? `groups` ends with NULL. */
 bool key_is_in(const char *key, const char *group);
