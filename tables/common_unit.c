@@ -104,17 +104,35 @@ static bool resembles_unit_of(const struct table_column *source, const struct ta
 	return units_agree(source->unit, truth->unit) || heading_has_unknown_unit(&heading, truth->unit->dimension, word);
 }
 
+/* A label tells the sources apart, so a word that most of them share is a unit, even if synod does not know it. Boyer and
+ * Moore's majority vote finds this word. */
+static bool most_share_a_unit(const struct table_column *sources, size_t n)
+{
+	const struct heading_unit *winner = NULL;
+	size_t lead = 0, n_equal = 0;
+	for (size_t i = 0; i < n; i++) {
+		if (sources[i].unit_origin > UNIT_FROM_WORD) {
+			winner = lead == 0 ? sources[i].unit : winner;
+			lead = units_agree(sources[i].unit, winner) ? lead + 1 : lead - 1;
+		}
+	}
+	for (size_t i = 0; i < n; i++) {
+		n_equal += sources[i].unit_origin > UNIT_FROM_WORD && units_agree(sources[i].unit, winner);
+	}
+	return 2 * n_equal > n;
+}
+
 static void drop_labels(struct table_column *sources, size_t n, const struct table_column *truth)
 {
-	bool are_all_alike = true;
 	for (size_t i = 0; i < n; i++) {
-		const bool has_unit = sources[i].unit_origin > UNIT_FROM_WORD;
-		if (has_unit && sources[i].unit->dimension != UNIT_OTHER) {
+		if (sources[i].unit_origin > UNIT_FROM_WORD && sources[i].unit->dimension != UNIT_OTHER) {
 			return; /* the user must hear that the other words prevent a conversion */
 		}
-		are_all_alike = are_all_alike && has_unit && units_agree(sources[i].unit, sources[0].unit);
 	}
-	for (size_t i = 0; i < n && !are_all_alike; i++) {
+	if (most_share_a_unit(sources, n)) {
+		return;
+	}
+	for (size_t i = 0; i < n; i++) {
 		if (column_unit_may_be_label(&sources[i]) && !resembles_unit_of(&sources[i], truth)) {
 			sources[i].unit = NULL;
 			sources[i].unit_text = "";

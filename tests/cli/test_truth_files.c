@@ -48,3 +48,8 @@ TEST(no_item_is_lost)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+TEST(an_unknown_unit_that_most_sources_share_is_no_label)
+{
+	expect_of("a (brix),b (plato),c (plato),truth\n1.5,1.5,1.5,1\n", NULL, "", 0, "compared without conversion");
+}
