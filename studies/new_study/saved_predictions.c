@@ -3,6 +3,8 @@
 
 #include "base/text.h"
 #include "tables/cells.h"
+#include "tables/column_types.h"
+#include "tables/headings.h"
 #include "tables/take_columns.h"
 
 #include <string.h>
@@ -45,4 +47,38 @@ bool study_ask_about_label(struct study *study)
 		"--truth. If they are features from which to predict it, name it with --target",
 		study->data, excerpt(name).text);
 	return false;
+}
+
+/* Are the words of `part` consecutive words of `whole`, which has further ones? */
+static bool is_part_of(const struct heading *part, const struct heading *whole)
+{
+	const size_t n = strlen(part->letters);
+	bool is = false;
+	for (unsigned i = 0; part->n_words > 0 && part->n_words < whole->n_words && i + part->n_words <= whole->n_words;
+		 i++) {
+		const size_t length = (size_t)whole->starts[i + part->n_words] - whole->starts[i];
+		is |= length == n && strncmp(whole->letters + whole->starts[i], part->letters, n) == 0;
+	}
+	return is;
+}
+
+size_t study_predicted_column(const struct study *study, const char *const *predictions, size_t n)
+{
+	const struct csv_table *table = study->table;
+	const size_t first = column_called(table, predictions[0]);
+	const bool has_names = column_profile(table, first, &study->missing).content == CONTENT_NAMES;
+	size_t found = NO_COLUMN, n_found = 0;
+	for (size_t i = 0; i < table->n_columns; i++) {
+		const struct heading own = table_heading(table, i);
+		bool is_named = !study->used[i];
+		for (size_t k = 0; k < n && is_named; k++) {
+			const struct heading other = table_heading(table, column_called(table, predictions[k]));
+			is_named = is_part_of(&own, &other);
+		}
+		if (is_named && column_follows(table, i, first, has_names)) {
+			found = i;
+			n_found++;
+		}
+	}
+	return n_found == 1 ? found : NO_COLUMN;
 }
