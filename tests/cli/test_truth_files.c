@@ -53,3 +53,12 @@ TEST(an_unknown_unit_that_most_sources_share_is_no_label)
 {
 	expect_of("a (brix),b (plato),c (plato),truth\n1.5,1.5,1.5,1\n", NULL, "", 0, "compared without conversion");
 }
+
+TEST(windows_and_ages_treat_the_file_like_a_column)
+{
+	const char *const table = "at,a,b\n2025-03-01 08:20,4.5,4.5\n2025-03-01 09:00,8.5,8.5\n2025-03-01 10:40,9.5,9.5\n";
+	const char *const truth = "at,y\n2025-02-01 08:00,0\n2025-03-01 08:10,4\n2025-03-01 09:00,8\n2025-03-01 10:30,6\n";
+	expect_of(table, truth, "time: at, window: 1 h", 0, MAE("1.5")); /* 0.5, 0.5 and 3.5 */
+	expect_of(table, truth, "time: at, max_age: 15 min", 0, MAE("1.5"));
+	expect_of(table, truth, "", 2, "needs `time`");
+}

@@ -66,7 +66,7 @@ static void take_row(struct clocks *clocks, size_t i)
 		clocks->truth_tick = tick;
 		clocks->truth_row = i;
 	}
-	clocks->line = row->line;
+	clocks->line = row->line > 0 ? row->line : clocks->line; /* a row of the truth's file has none */
 }
 
 /* An age that the table states adds to the time since the report's row. */

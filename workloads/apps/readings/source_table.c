@@ -1,6 +1,6 @@
 /* Reads a table of sources, with a column for each source or with a row for each report. Both become a list of reports for
  * each item, so that memory grows with the reports that exist. */
-#include "readings.h"
+#include "source_reader.h"
 
 #include "base/text.h"
 #include "tables/take_columns.h"
@@ -10,41 +10,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Cases in which a later row replaces a value of an earlier one. */
-struct replaced {
-	size_t n;
-	uint32_t first_line;
-};
-
-struct source_reader {
-	struct table_reader *reader;
-	size_t item, source, truth;      /* columns */
-	size_t *reports, *claims, *ages; /* columns; claims and ages: NULL: none */
-	size_t n_columns;                /* of reports */
-	const struct heading_unit *second;
-	const char *true_source;               /* the name under `source` whose rows have the truth; NULL: none */
-	const struct heading_unit *truth_unit; /* from which it is converted; NULL: none */
-	struct name_index sources;
-	struct item_rows rows;
-	size_t *latest; /* by source: the position of its latest report, from 1 */
-	size_t n_values;
-	size_t n_matched; /* rows of the truth's file that belong to an item */
-	struct replaced reports_replaced, truths_replaced, times_replaced;
-};
-
 /* --- Roles --- */
 
-static const char *if_present(const struct csv_table *table, const char *name)
+const char *reader_if_present(const struct csv_table *table, const char *name)
 {
 	return column_called(table, name) == NO_COLUMN ? NULL : name;
 }
 
-static const char *truth_name(const struct table_keys *keys, const struct csv_table *table)
+const char *reader_truth_name(const struct table_keys *keys, const struct csv_table *table)
 {
 	if (keys->truth == NULL || strcmp(keys->truth, "auto") != 0) {
 		return keys->truth;
 	}
-	const char *plain = if_present(table, "truth");
+	const char *plain = reader_if_present(table, "truth");
 	for (size_t i = 0; i < table->n_columns && plain == NULL; i++) {
 		if (cell_is_one_of(table_column(table, i).stem, "truth")) { /* the first of several units */
 			return table->column_names[i];
@@ -225,10 +203,10 @@ static bool take_reports(struct source_reader *own)
 	const char *source = keys->source, *value = keys->value, *item = keys->item;
 	const bool has_groups = keys->probability_of.n > 1;
 	if (source != NULL || value != NULL ||
-		(if_present(table, "source") && (has_groups || if_present(table, "value")))) {
+		(reader_if_present(table, "source") && (has_groups || reader_if_present(table, "value")))) {
 		source = source != NULL ? source : "source";
 		value = value != NULL ? value : "value";
-		item = item != NULL ? item : if_present(table, "item");
+		item = item != NULL ? item : reader_if_present(table, "item");
 	}
 	own->reports = arena_array(&reader->scratch, size_t, table->n_columns + keys->sources.n);
 	if (!reader_take(reader, "item", item, &own->item) || !reader_take(reader, "source", source, &own->source)) {
@@ -290,8 +268,8 @@ static bool take_columns(struct source_reader *own)
 	if (keys->features.n > 0) {
 		return reader_refuse(reader, "features", "needs `target`, the column that validators predict");
 	}
-	const char *truth = keys->truth_file == NULL ? truth_name(keys, reader->table) : NULL;
-	const size_t source = truth == NULL || if_present(reader->table, truth) != NULL || keys->probability_of.n > 1
+	const char *truth = keys->truth_file == NULL ? reader_truth_name(keys, reader->table) : NULL;
+	const size_t source = truth == NULL || reader_if_present(reader->table, truth) != NULL || keys->probability_of.n > 1
 		? NO_COLUMN
 		: column_called(reader->table, keys->source != NULL ? keys->source : "source");
 	for (size_t row = 0; row < reader->table->n_rows && source != NO_COLUMN && truth != NULL; row++) {
@@ -368,8 +346,7 @@ static void choose_unit(struct source_reader *own, const struct table_column *tr
 	}
 }
 
-/* Converts a report or a truth. */
-static double converted(const struct source_reader *own, double value, const struct heading_unit *from)
+double source_converted(const struct source_reader *own, double value, const struct heading_unit *from)
 {
 	return from == NULL ? value : unit_convert(value, from, own->reader->unit.unit);
 }
@@ -470,7 +447,7 @@ static bool add_report(struct source_reader *own, struct reading_row *item, size
 		item->n_reports++;
 	}
 	size_t at = own->latest[source] - 1;
-	data->values[at] = converted(own, value, reader->from_units[own->reports[i]]);
+	data->values[at] = source_converted(own, value, reader->from_units[own->reports[i]]);
 	data->senders[at] = source;
 	if (data->claims != NULL) {
 		data->claims[at] = heading_convert(claim, reader->from_units[own->claims[i]], reader->unit.unit);
@@ -481,8 +458,7 @@ static bool add_report(struct source_reader *own, struct reading_row *item, size
 	return true;
 }
 
-/* The later value counts, unless it is missing. */
-static void replace(double *value, double later, uint32_t line, struct replaced *replaced)
+void source_replace(double *value, double later, uint32_t line, struct replaced *replaced)
 {
 	if (!isnan(*value) && !isnan(later) && later != *value) {
 		count_replaced(replaced, line);
@@ -502,9 +478,9 @@ static bool add_row(struct source_reader *own, struct reading_row *item, size_t 
 	if (column != NO_COLUMN && !reader_value(reader, reader->table, row, column, reader->has_classes, &truth)) {
 		return false;
 	}
-	replace(&item->truth, converted(own, truth, own->truth_unit), item->line, &own->truths_replaced);
+	source_replace(&item->truth, source_converted(own, truth, own->truth_unit), item->line, &own->truths_replaced);
 	if (reader->times_s != NULL) {
-		replace(&item->time_s, reader->times_s[row], item->line, &own->times_replaced);
+		source_replace(&item->time_s, reader->times_s[row], item->line, &own->times_replaced);
 	}
 	for (size_t i = 0; i < own->n_columns && !is_truth; i++) {
 		if (!add_report(own, item, row, i)) {
@@ -537,165 +513,6 @@ static bool read_items(struct source_reader *own)
 		data->facts.has_gaps |= item->n_reports < own->sources.n;
 	}
 	return own->n_values > 0 || reader_refuse(reader, "data", "has no report: all cells of the sources are empty");
-}
-
-/* --- A truth in a file of its own --- */
-
-/* The columns of the truth's file that tell the item of a row. Without any, the rows are in the order of the items. */
-struct truth_keys {
-	size_t columns[2], n;
-	double *times_s; /* by row, if they are times; NULL: the one column has names */
-};
-
-/* The column with the truth: the named one, or the only one besides the keys. */
-static bool find_truth(struct table_reader *reader, const struct truth_keys *keys, size_t *column)
-{
-	const struct csv_table *file = reader->keys->truth_file;
-	const char *name = truth_name(reader->keys, file);
-	if (name != NULL) {
-		return reader_find(reader, file, "truth", name, column);
-	}
-	*column = 0;
-	while ((keys->n > 0 && keys->columns[0] == *column) || (keys->n > 1 && keys->columns[1] == *column)) {
-		++*column;
-	}
-	return file->n_columns == 1 + keys->n ||
-		reader_refuse(reader, "truth_file", "has the columns %s: name the one with the true values in `truth`",
-			reader_some_names(file->column_names, file->n_columns).text);
-}
-
-/* Rows are taken in order only if no column of both files could say otherwise. */
-static bool may_go_by_order(struct table_reader *reader)
-{
-	const struct csv_table *file = reader->keys->truth_file;
-	for (size_t i = 0; i < file->n_columns && file->n_columns > 1; i++) {
-		if (if_present(reader->table, file->column_names[i]) != NULL) {
-			return reader_refuse(reader, "truth_file",
-				"needs `item`, a column that names the items in both files, such as `%s`",
-				excerpt(file->column_names[i]).text);
-		}
-	}
-	return file->n_rows == reader->data->n_rows ||
-		reader_refuse(reader, "truth_file",
-			"has %zu rows for %zu items, and needs `item`, a column that names the items in both files", file->n_rows,
-			reader->data->n_rows);
-}
-
-static bool find_truth_keys(struct source_reader *own, struct truth_keys *keys)
-{
-	struct table_reader *reader = own->reader;
-	const struct csv_table *file = reader->keys->truth_file;
-	const bool by_time = own->item == NO_COLUMN;
-	const size_t *shared = by_time ? reader->time : &own->item;
-	const size_t n_shared = by_time ? reader->n_time : 1;
-	if (n_shared == 0 || file->n_columns == 1) {
-		return may_go_by_order(reader);
-	}
-	for (; keys->n < n_shared; keys->n++) {
-		if (!reader_find(
-				reader, file, "truth_file", reader->table->column_names[shared[keys->n]], &keys->columns[keys->n])) {
-			return false;
-		}
-	}
-	if (!by_time) {
-		return true;
-	}
-	const struct times_request request = {keys->columns, keys->n, reader->keys->time_format, "time_format"};
-	struct column_times times;
-	keys->times_s = arena_array(&reader->scratch, double, file->n_rows);
-	if (!times_read(file, &request, keys->times_s, &times)) {
-		return reader_refuse(reader, "truth_file", "%s", times.error);
-	}
-	if (*times.doubt != '\0') {
-		reader_note(reader, "`truth_file`: %s", times.doubt);
-	}
-	for (size_t row = 0; row < file->n_rows; row++) {
-		keys->times_s[row] += times.first_s - reader->first_s;
-	}
-	return true;
-}
-
-/* The name by which a row is found in the other file: its time if there are `times_s`, or else its cell. */
-static const char *key_of(
-	const struct csv_table *table, size_t row, size_t column, const double *times_s, char room[32])
-{
-	if (times_s == NULL) {
-		return cell_name(table, row, column, room);
-	}
-	snprintf(room, 32, "%.0f", round(times_s[row] * 1e5) + 0.0); /* a time since 1970 is not more exact */
-	return room;
-}
-
-/* Writes the account of the truth's file, which follows that of the data. */
-static void tell_truth_file(struct source_reader *own, const struct truth_keys *keys, size_t column)
-{
-	struct table_reader *reader = own->reader;
-	const struct csv_table *file = reader->keys->truth_file;
-	struct table_use use = {
-		arena_array(&reader->scratch, struct column_use, file->n_columns), .missing = reader->keys->missing};
-	bool *matters = arena_array(&reader->scratch, bool, file->n_columns);
-	use.columns[column] = (struct column_use){
-		"truth", .as_names = reader->has_classes, .converted_to = own->truth_unit == NULL ? NULL : reader->unit.text};
-	use.columns[column].as_numbers = !reader->has_classes;
-	use.columns[column].classes = reader->has_classes ? &reader->classes : NULL;
-	for (size_t i = 0; i < keys->n; i++) {
-		use.columns[keys->columns[i]] = (struct column_use){"item", .as_names = true};
-	}
-	use.joined = keys->times_s != NULL ? "the data by their times" : "the data by their items";
-	char matched[200];
-	if (keys->n == 0 && file->types->matched != NULL) {
-		snprintf(matched, sizeof(matched),
-			"the data by the labels of `%s`, which were matched before the file was written",
-			excerpt(file->types->matched).text);
-		use.joined = matched;
-	} else if (keys->n == 0) {
-		use.joined = "the data by position";
-		reader_note_other_labels(reader, column, own->rows.first);
-	}
-	table_use_leave_out(&use, file->n_rows - own->n_matched, "of items that the data lack");
-	matters[column] = true;
-	reader_note_doubts(reader, file, matters);
-	reader->truth_account = table_account(file, &use, &reader->scratch);
-}
-
-static bool read_truth_file(struct source_reader *own, const struct truth_keys *found, size_t column)
-{
-	struct table_reader *reader = own->reader;
-	struct readings_data *data = reader->data;
-	const struct csv_table *file = reader->keys->truth_file;
-	const struct truth_keys keys = *found;
-	struct name_index names = {0}; /* of the items, in their order */
-	size_t n_matched = 0;
-	char room[32];
-	for (uint32_t i = 0; i < data->n_rows && keys.n > 0; i++) {
-		const uint32_t row = own->rows.first == NULL ? i : own->rows.first[i];
-		const char *name = key_of(reader->table, row, own->item, keys.times_s == NULL ? NULL : reader->times_s, room);
-		if (name_index_add(&names, name, &reader->scratch) != i) {
-			return reader_refuse(reader, "truth_file", "needs `item`, since some items have the same time");
-		}
-	}
-	for (uint32_t row = 0; row < file->n_rows; row++) {
-		double truth;
-		uint32_t item = keys.n == 0 ? row
-									: name_index_find(&names, key_of(file, row, keys.columns[0], keys.times_s, room));
-		if (item == NO_NAME) {
-			continue;
-		}
-		if (!reader_value(reader, file, row, column, reader->has_classes, &truth)) {
-			return false;
-		}
-		replace(
-			&data->rows[item].truth, converted(own, truth, own->truth_unit), file->lines[row], &own->truths_replaced);
-		n_matched++;
-	}
-	if (n_matched > 0 && n_matched < file->n_rows) {
-		reader_note(reader, "ignoring %zu rows of `truth_file`, because their items do not occur in the data",
-			file->n_rows - n_matched);
-	}
-	own->n_matched = n_matched;
-	return n_matched > 0 ||
-		reader_refuse(reader, "truth_file", "has none of the data's items under `%s`",
-			excerpt(file->column_names[keys.columns[0]]).text);
 }
 
 /* --- The result --- */
@@ -753,7 +570,7 @@ bool sources_read(struct table_reader *reader)
 	struct truth_keys keys = {0};
 	size_t truth = own.truth;
 	if (!name_sources(&own) || !item_rows_group(reader, own.item, own.source != NO_COLUMN, &own.rows) ||
-		(file != NULL && (!find_truth_keys(&own, &keys) || !find_truth(reader, &keys, &truth)))) {
+		(file != NULL && (!truth_file_find_keys(&own, &keys) || !truth_file_find_column(reader, &keys, &truth)))) {
 		return false;
 	}
 	if (reader->has_classes && file != NULL) {
@@ -772,14 +589,15 @@ bool sources_read(struct table_reader *reader)
 		reader->profiles[own.reports[0]].content == CONTENT_NUMBERS) {
 		note_other_scales(&own);
 	}
-	if (!read_items(&own) || (file != NULL && !read_truth_file(&own, &keys, truth)) ||
+	if (!read_items(&own) || (file != NULL && !truth_file_read(&own, &keys, truth)) ||
 		(!has_probabilities && !reader_finish_classes(reader, own.n_values)) ||
-		!reader_order_times(reader, rows_ascend(reader)) || !clocks_join(reader, own.sources.n, &own.n_values) ||
+		!reader_order_times(reader, own.may_sort || rows_ascend(reader)) ||
+		!clocks_join(reader, own.sources.n, &own.n_values) ||
 		(has_probabilities && !probabilities_fill(reader, own.n_values))) {
 		return false;
 	}
 	if (file != NULL) {
-		tell_truth_file(&own, &keys, truth);
+		truth_file_tell(&own, &keys, truth);
 	}
 	note_replaced(reader, &own.reports_replaced, "a second report of a source for the same item");
 	note_replaced(reader, &own.truths_replaced, "a different true value from an earlier row of the same item");

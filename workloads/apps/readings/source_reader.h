@@ -1,0 +1,53 @@
+/* The state of reading a table of sources, which source_table.c and truth_file.c share. */
+#ifndef READINGS_SOURCE_READER_H
+#define READINGS_SOURCE_READER_H
+
+#include "readings.h"
+
+/* Cases in which a later row replaces a value of an earlier one. */
+struct replaced {
+	size_t n;
+	uint32_t first_line;
+};
+
+struct source_reader {
+	struct table_reader *reader;
+	size_t item, source, truth;      /* columns */
+	size_t *reports, *claims, *ages; /* columns; claims and ages: NULL: none */
+	size_t n_columns;                /* of reports */
+	const struct heading_unit *second;
+	const char *true_source;               /* the name under `source` whose rows have the truth; NULL: none */
+	const struct heading_unit *truth_unit; /* from which it is converted; NULL: none */
+	struct name_index sources;
+	struct item_rows rows;
+	size_t *latest; /* by source: the position of its latest report, from 1 */
+	size_t n_values;
+	size_t n_matched; /* rows of the truth's file that belong to an item */
+	bool may_sort;    /* the items were in order until the truth's file added its own times */
+	struct replaced reports_replaced, truths_replaced, times_replaced;
+};
+
+/* source_table.c. The name, or NULL if the table has no such column. */
+const char *reader_if_present(const struct csv_table *table, const char *name);
+/* The table's column with the true values; NULL: none. */
+const char *reader_truth_name(const struct table_keys *keys, const struct csv_table *table);
+/* Converts a report or a truth. */
+double source_converted(const struct source_reader *own, double value, const struct heading_unit *from);
+/* The later value counts, unless it is missing. */
+void source_replace(double *value, double later, uint32_t line, struct replaced *replaced);
+
+/* The columns of the truth's file that tell the item of a row. Without any, the rows are in the order of the items. */
+struct truth_keys {
+	size_t columns[2], n;
+	double *times_s; /* by row, if they are times; NULL: the one column has names */
+};
+
+/* truth_file.c */
+bool truth_file_find_keys(struct source_reader *own, struct truth_keys *keys);
+/* The column with the truth: the named one, or the only one besides the keys. */
+bool truth_file_find_column(struct table_reader *reader, const struct truth_keys *keys, size_t *column);
+bool truth_file_read(struct source_reader *own, const struct truth_keys *keys, size_t column);
+/* Writes the account of the truth's file, which follows that of the data. */
+void truth_file_tell(struct source_reader *own, const struct truth_keys *keys, size_t column);
+
+#endif
