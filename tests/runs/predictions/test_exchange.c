@@ -96,8 +96,8 @@ TEST(one_step_on_a_ring_and_on_a_dumbbell)
 		/* Only validator 3 hears the lie. */
 		{"aggregator: mean\nattacks: [{kind: dissensus, nodes: [2], heard_by: [3]}]", {20, 16, LIAR, 24, 44, 36},
 			{13, 14, LIAR, 24, 47, 46}},
-		/* An automatic f is 0 among three values, and 1 among four. */
-		{"aggregator: trimmed-mean", {20, 16, 24, 40, 44, 36}, {16, 16, 18, 42, 44, 44}},
+		/* An automatic f is 1 among three or four values. */
+		{"aggregator: trimmed-mean", {12, 12, 24, 36, 48, 48}, {12, 12, 18, 42, 48, 48}},
 	};
 	for (size_t i = 0; i < 2 * sizeof(rows) / sizeof(rows[0]); i++) {
 		char text[400];
@@ -342,7 +342,7 @@ TEST(notes_name_what_a_neighbourhood_lacks)
 	} rows[] = {
 		{SIX, "exchange", RING "aggregator: median" LIARS("1, 4"), NULL},
 		{SIX, "exchange", RING "aggregator: median" LIARS("1, 3"), "validator 2 had 2 attackers among 2 peers"},
-		{SIX, "exchange", RING "aggregator: trimmed-mean" LIARS("1"), "`aggregator.faulty`"},
+		{SIX, "exchange", RING "aggregator: {kind: trimmed-mean, faulty: 0}" LIARS("1"), "`aggregator.faulty`"},
 		{SIX, "exchange", RING "aggregator: {kind: trimmed-mean, faulty: 1}" LIARS("1"), NULL},
 		{SIX, "{kind: approximate, rounds: 1}", LIARS("1"), NULL},
 		{SIX, "{kind: approximate, rounds: 1}", LIARS("1, 2"), "tolerates (`faulty` = "},

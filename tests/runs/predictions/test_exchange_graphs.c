@@ -202,3 +202,11 @@ TEST(the_tables_have_each_honest_node_and_the_worst)
 	assert_near(worst, real_at(outcome, table_called(outcome, "rounds"), 3, "accuracy_worst_node"), 0);
 	outcome_close(outcome);
 }
+
+/* Each validator takes the middle of three values, which is one of the two equal honest ones. */
+TEST(three_peers_outvote_one)
+{
+	assert_run(run_text("validators: 3\nprotocol: exchange\naggregator: trimmed-mean\nstop: {items: 3}\n"
+						"workload: {kind: readings, noise: 0}\nattacks: [{kind: targeted, nodes: [1], offset: 90}]\n"),
+		"completed", "mae = 0");
+}
