@@ -189,3 +189,14 @@ TEST(a_program_with_batches_is_asked_once_and_predicts_the_same)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+TEST(a_gaussian_process_learns_from_hundreds_of_rows)
+{
+	write_file("gp.yaml",
+		"validators: 1\nprotocol: central\nworkload: dimweight\nstop: {items: 20}\n"
+		"predictor: {kind: gp, train: 250, length: 2, noise: 0.01}\n");
+	expect(
+		"for more in '' '--set predictor.points=250' '--set predictor.points=100'; do "
+		"$SYNOD run gp.yaml -q --kpi mae --json $more | grep -o '\"mae\": {[^}]*'; done | uniq -c | awk '{print $1}' | xargs",
+		0, "2 1\n");
+}
