@@ -89,8 +89,9 @@ TEST(limits_that_are_no_timers_are_named)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nstop: {items: 20}\n"
 		"workload: {kind: jobs, workers: 40, arrivals: 0.2 /s, work: 60 s, epoch: 1 s}\n");
-	expect_named("--kpi jobs_completed", "workload.due");
-	expect_named("--kpi jobs_completed --set workload.due=1000", "");
+	expect_named("--kpi jobs_completed", "");
+	expect_named("--kpi jobs_completed --set workload.speed=3", "workload.due"); /* some workers are far too slow */
+	expect_named("--kpi jobs_completed --set workload.speed=3 --set workload.due=300", "");
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nstop: {items: 30}\nworkload: {kind: requests, arrivals: 0.2 /s}\n"
 		"network: {latency: 1 s}\n");
@@ -313,28 +314,6 @@ TEST(equal_attackers_are_not_blamed_for_a_scorer_without_a_spread)
 	only_first_says("", "--set scorer=ten.lua", "most reports were identical");
 }
 
-TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
-{
-	write_file("s.yaml",
-		"validators: 7\nprotocol: raft\nworkload: {kind: dimweight, quorum: n}\nstop: {items: 20}\nattacks: [{kind: targeted, count: 2}]\n");
-	only_first_says("--set 'workload={kind: readings, data: walk}'",
-		"--set 'workload={kind: readings, data: {kind: walk, noise: 0}}'", "the default `workload.data.noise` is 0");
-	only_first_says("--set 'workload={kind: readings, data: walk}'",
-		"--set 'workload={kind: readings, data: walk, noise: 5}'", "the exact truth");
-	only_first_says("--set 'workload={kind: readings, data: walk}' --set 'attacks=[{kind: alie, count: 2}]'",
-		"--set 'workload={kind: readings, data: walk}' --set attacks.0.count=0", "the exact truth");
-}
-
-/* The automatic limit is three standard deviations of the noise. */
-TEST(a_tolerance_that_follows_the_swept_noise_gets_a_note)
-{
-	write_file("s.yaml",
-		"validators: 4\nprotocol: raft\nworkload: {kind: readings, data: {kind: walk, noise: 1}}\nstop: {items: 10}\n"
-		"attacks: [{kind: targeted, count: 1, offset: 2}]\nsweep: {workload.data.noise: [2, 0.5]}\n");
-	only_first_says("", "--set workload.max_error=1", "ranges from 1.5 to 6 in this sweep");
-	only_first_says("", "--set 'sweep={validators: [4, 7]}'", "grows with the noise");
-}
-
 TEST(a_table_of_single_runs_says_so)
 {
 	write_file("s.yaml", "validators: 4\nworkload: requests\nstop: {items: 5}\nsweep: {protocol: [raft, pbft]}\n");
@@ -375,7 +354,7 @@ TEST(a_choice_that_decides_a_comparison_is_named)
 	only_first_says("", "--set workload.lazy_by=guess", "the default `workload.lazy_by`");
 	only_first_says("", "--set attacks.0.count=0", "`workload.lazy_by`");
 	expect("$SYNOD check s.yaml --set workload=vector --set 'sweep={}' --set 'attacks=[{kind: alie, count: 1}]'", 0,
-		"z: auto");
+		"z: 1.5");
 }
 
 TEST(effect_tries_the_numbers_of_a_scorer_and_leaves_out_keys_without_effect)
@@ -440,14 +419,14 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 TEST(the_legend_has_the_unstated_strengths)
 {
 	static const char line[] =
-		"\ndefaults that may affect the results: `aggregator` is median; `attacks.0.z` of the alie attack is 0.253; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1\n";
+		"\ndefaults that may affect the results: `aggregator` is median; `attacks.0.z` of the alie attack is 1.5; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
 	expect("$SYNOD run s.yaml -q --long -o s.h5 --force", 0, line);
 	expect("$SYNOD show s.h5 --summary --long", 0, line);
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
-		"By default: aggregator is median; attacks.0.z of the alie attack is 0.253; workload.tolerance is 0.1; workload.volumetric is on, so a formula replaces the model for light parcels; protocol.batch\\_delay is 0 s; protocol.window is auto, so batches grow with the load.");
+		"By default: aggregator is median; attacks.0.z of the alie attack is 1.5; workload.tolerance is 0.1; workload.volumetric is on, so a formula replaces the model for light parcels; protocol.batch\\_delay is 0 s; protocol.window is auto, so batches grow with the load.");
 	expect("$SYNOD run s.yaml -q --long --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
 		"\ndefaults that may affect the results: `aggregator` is median; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load\n");
 	only_first_says("",

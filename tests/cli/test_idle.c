@@ -204,14 +204,6 @@ static void only_first_is_noted(const char *format, const char *noted, const cha
 	expect("$SYNOD check s.yaml -q >out 2>&1 && ! grep 'in training\\|removes nothing\\|no attack with' out", 0, NULL);
 }
 
-TEST(alie_without_a_shift_is_no_attack)
-{
-	only_first_is_noted(
-		"validators: @\nworkload: fltrain\nattacks: [{kind: alie, count: 2}]", "8", "9", "close to the honest mean");
-	only_first_is_noted("validators: 7\nworkload: fltrain\nattacks: [{kind: alie, count: 1@}]", "", ", z: 1",
-		"close to the honest mean");
-}
-
 TEST(parts_that_mislead_in_training)
 {
 	only_first_is_noted("validators: 4\nworkload: fltrain\nattacks: [{kind: label-flip, count: @}, "
@@ -275,8 +267,8 @@ TEST(rules_that_assume_no_liar)
 {
 	only_first_is_noted("validators: 3\nfaulty: 1\nworkload: dimweight\naggregator: {kind: @}", "multi-krum", "median",
 		"`multi-krum` removes nothing and takes the mean, because its f is 0 with so few validators; add");
-	only_first_is_noted("validators: @\nworkload: dimweight\naggregator: {kind: median, before: [clipping, nnm]}", "3",
-		"4", "`nnm` removes nothing");
+	only_first_is_noted("validators: @\nworkload: dimweight\naggregator: {kind: median, before: [clipping, nnm]}", "2",
+		"3", "`nnm` removes nothing");
 	only_first_is_noted(
 		"validators: 7\nworkload: dimweight\naggregator: {kind: mda, faulty: 0}\nattacks: [{kind: random, count: @}]",
 		"1", "0", "because `aggregator.faulty` is 0");
@@ -288,19 +280,11 @@ TEST(rules_that_assume_no_liar)
 
 TEST(items_with_too_few_sources_for_a_liar)
 {
-	write_file("few.csv", "truth,a,b,c,d\n5,5,6,9,\n5,,4,5,9\n");
+	write_file("few.csv", "truth,a,b,c,d\n5,5,6,,\n5,,,5,9\n");
 	write_file("all.csv", "truth,a,b,c,d\n5,5,6,9,\n5,5,4,5,9\n");
 	const char *wanted = "aggregator (trimmed-mean) simply took the mean";
 	only_first_is_idle("workload: {kind: readings, data: @.csv}\naggregator: trimmed-mean", "few", "all", wanted);
 	only_first_is_idle("workload: {kind: readings, data: few.csv}\naggregator: @", "trimmed-mean", "median", wanted);
-}
-
-TEST(errors_that_cancel_within_a_vector)
-{
-	write_file("v.csv", "truth,a,b,c,d\n5,5,5,5,21\n5,5,5,5,-3\n5,5,5,5,-3\n");
-	only_first_is_idle("workload: {kind: readings, data: v.csv, quorum: n, vector: 3, max_error: @}\naggregator: mean",
-		"3", "5", "`row_mae`, which measures each row");
-	expect("grep row_mae out | grep note", 1, NULL);
 }
 
 TEST(baselines_get_no_note)

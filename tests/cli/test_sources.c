@@ -1,6 +1,6 @@
 /* The sources of a table: their names in keys, files, tables and figures, notes about their clocks, and gaps in their
  * vectors. tests/python/test_clocks.py compares windows and ages with pandas. */
-#include "program.h"
+#include "rule_outputs.h"
 
 /* The errors are 0, 2 and 5. */
 #define THREE "truth,north,South (m),roof\n10,10,12,15\n20,20,22,25\n"
@@ -196,3 +196,58 @@ TEST(yuma_takes_a_gap_for_0)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+/* The trimmed mean of three reports is the middle one, and that of two is their mean. */
+TEST(three_sources_outvote_one)
+{
+	write_file("t.csv", "a,b,c,truth\n7,-90,9,7\n-90,9,7,7\n");
+	write_file("t.yaml", "protocol: raft\nworkload: {kind: readings, data: t.csv}\naggregator: trimmed-mean\n");
+	prints(KPI_OF("mae", ""), "0");
+	prints(KPI_OF("decided", "--set 'faults=[{kind: crash, nodes: [2]}]'"), "2");
+	prints(KPI_OF("decided", "--set workload.quorum=2"), "2");
+	prints(EVAL("7\\n-90\\n9\\n", "trimmed-mean"), "7");
+	write_file("t.csv", "a,b,c,d,e,truth\n7,-90,,9,,7\n6,,,8,,7\n");
+	prints(KPI_OF("mae", ""), "0");
+}
+
+/* Each source is off by 4 in a range of 10, so three typical errors would tolerate any decision in this range. */
+TEST(the_tolerated_error_stays_below_the_range)
+{
+	write_file("t.csv", "a,b,truth\n24.5,24.5,20.5\n26.5,26.5,30.5\n");
+	write_file("t.yaml", "protocol: central\nworkload: {kind: readings, data: t.csv}\naggregator: mean\n");
+	prints(KPI_OF("corruption_rate", ""), "0");
+	prints(KPI_OF("corruption_rate", "--set 'attacks=[{kind: targeted, nodes: [0], offset: 4}]'"), "0.5");
+}
+
+/* The first vector has the errors 4 and -4, and the second 0.5 and -0.5. Swapped classes have the right mean too. */
+TEST(errors_of_a_vector_do_not_cancel)
+{
+	write_file("t.csv", "a,b,truth\n14,14,10\n16,16,20\n10.5,10.5,10\n19.5,19.5,20\n");
+	write_file("t.yaml", "protocol: central\nworkload: {kind: readings, data: t.csv, vector: 2}\n");
+	prints(KPI_OF("corruption_rate", "--set workload.max_error=1"), "0.5");
+	write_file("t.csv", "a,b,truth\nup,up,down\ndown,down,up\n");
+	prints(KPI_OF("corruption_rate", ""), "1");
+}
+
+/* Trusting an honest source leaves out the two attackers, wherever they are. */
+TEST(monna_trusts_an_honest_validator_by_default)
+{
+	write_file("t.csv", "a,b,c,d,e,f,g,truth\n5,5,5,5,5,5,5,5\n");
+	write_file("t.yaml",
+		"protocol: central\nworkload: {kind: readings, data: t.csv, quorum: n}\naggregator: monna\n"
+		"attacks: [{kind: targeted, offset: 50}]\n");
+	prints(KPI_OF("mae", "--set 'attacks.0.nodes=[0, 1]'"), "0");
+	prints(KPI_OF("mae", "--set attacks.0.count=2 --set replications=20") " | uniq", "0");
+}
+
+/* The mean of four errors with the standard deviation 0.002 is off by 0.001 * sqrt(2 / pi) = 0.0008 on average. */
+TEST(a_walk_has_noise_unless_the_user_sets_any)
+{
+	write_file("t.yaml",
+		"protocol: central\nworkload: {kind: readings, quorum: n, data: {kind: walk, start: -2}}\n"
+		"aggregator: mean\nstop: {items: 900}\n");
+	prints(KPI_OF("mae", "") " | awk '{print int($1 * 1e4 + 0.5)}'", "8");
+	prints(KPI_OF("mae", "--set workload.noise=0"), "0");
+	prints(KPI_OF("mae", "--set workload.data.shared_noise=0"), "0");
+	prints(KPI_OF("mae", "--set 'sweep={workload.noise: [auto, 0]}'") " | awk '{print ($1 > 0)}'", "1 0");
+}

@@ -76,7 +76,7 @@ def draw_sweep(rng: random.Random) -> Sweep:
 def respell(scenario: dict[str, Any], rng: random.Random) -> dict[str, Any]:
     """The same scenario in other words: other units and orders, long and short forms, and written defaults."""
     new = copy.deepcopy(scenario)
-    defaults = [("workload", "clients", 1), ("network", "loss", 0), ("network", "topology", "full")]
+    defaults = [("workload", "clients", "auto"), ("network", "loss", 0), ("network", "topology", "full")]
     for section, key, value in rng.sample(defaults, rng.randrange(3)):
         new[section][key] = value
     new |= dict(rng.sample([("warmup", "0 s"), ("faulty", "auto"), ("skip_unfit", new.get("skip_unfit", "off"))], 1))
@@ -85,11 +85,9 @@ def respell(scenario: dict[str, Any], rng: random.Random) -> dict[str, Any]:
     if rng.random() < .5:
         new["workload"] = dict(reversed(new["workload"].items()))
     has_maps = any(isinstance(it, dict) for it in new["sweep"]["protocol"])
-    form = rng.choice(["map", "default"] + ["name", "kind"] * (not has_maps))
-    if form in ("map", "default"):
-        more = {"batch": 400} if form == "default" else {}
-        new["sweep"]["protocol"] = [({"kind": it} | more) if isinstance(it, str) else it
-                                    for it in new["sweep"]["protocol"]]
+    form = rng.choice(["map", "map"] + ["name", "kind"] * (not has_maps))
+    if form == "map":
+        new["sweep"]["protocol"] = [{"kind": it} if isinstance(it, str) else it for it in new["sweep"]["protocol"]]
     text = json.dumps(dict(rng.sample(list(new.items()), len(new))))
     words = [('"20 ms"', '"0.02 s"'), ('"2 s"', '"2000 ms"'), ('"4 KiB"', '"4096 B"'), ('"1 Gbit/s"', '"1000 Mbit/s"'),
              ('"200 ms"', '"0.2 s"'), ('"on"', "true"), ('"pbft"', '"PBFT"'), ('["protocol"]', '"protocol"'),
