@@ -5,6 +5,7 @@
 /* The errors are 0, 2 and 5. */
 #define THREE "truth,north,South (m),roof\n10,10,12,15\n20,20,22,25\n"
 #define SCENARIO "protocol: none\nworkload: {kind: readings, data: t.csv, quorum: n}\naggregator: weighted-median\n"
+#undef RUN
 #define RUN "$SYNOD run s.yaml --kpi mae "
 #define GAPS "truth,a,b,c,d\n5,5.5,6,,9\n8,,8.5,7,14\n3,2,,4,8\n6,6.5,5,6,11\n"
 #define VECTORS "$SYNOD run s.yaml --set workload.vector=all --kpi row_mae "

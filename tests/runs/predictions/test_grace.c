@@ -12,7 +12,7 @@ static const char *const protocols[] = {"none", "raft", "pbft", "tendermint", "c
 static struct outcome *run(const char *protocol, const char *workload, const char *more)
 {
 	return run_text("validators: 10\nprotocol: %s\nnetwork: {latency: 15 ms}\nstop: {items: %d}\nrecord: [decisions]\n"
-					"workload: {kind: readings, data: {kind: walk, every: 1 s}%s}\n%s",
+					"workload: {kind: readings, data: {kind: walk, every: 1 s, noise: 0}%s}\n%s",
 		protocol, N_ITEMS, workload, more);
 }
 
