@@ -94,3 +94,34 @@ TEST(a_proposal_does_not_wait_behind_replies)
 		outcome_close(outcome);
 	}
 }
+
+/* Four copies of a request take 32 ms, so the load uses 45 % of a leader's link, and the rest can clear any backlog. */
+TEST(a_light_load_on_slow_links_recovers_from_a_fault)
+{
+	static const char *const cases[][2] = {{"raft", "partition, groups: [[0, 1], [2, 3], [4]]"},
+		{"pbft", "partition, groups: [[0, 1], [2, 3], [4]]"}, {"qbft", "crash, nodes: [2]"},
+		{"tendermint", "crash, nodes: [2]"}};
+	for (size_t i = 0; i < 4; i++) {
+		assert_run(run_text("validators: 5\nprotocol: %s\nnetwork: {bandwidth: 20 Mbit/s}\nstop: {time: 500 s}\n"
+							"workload: {kind: requests, size: 20 kB, arrivals: {kind: regular, rate: 14 /s}}\n"
+							"faults: [{kind: %s, from: 10 s, lasts: 70 s}]\n",
+					   cases[i][0], cases[i][1]),
+			"completed", "throughput_per_s = 14 +- .2");
+	}
+}
+
+/* With all requests in one block, the links would be idle while that block becomes final. */
+TEST(a_closed_loop_keeps_a_pipeline_full)
+{
+	static const char *const protocols[] = {"chained-hotstuff", "jolteon"};
+	static const char *const text =
+		"validators: 4\nprotocol: {kind: %s%s}\nnetwork: {latency: 80 ms, bandwidth: 20 Mbit/s}\nstop: {time: 40 s}\n"
+		"workload: {kind: requests, size: 500 B, clients: 8, outstanding: 200}\n";
+	for (size_t i = 0; i < 2; i++) {
+		struct outcome *fitted = run_text(text, protocols[i], "");
+		struct outcome *whole = run_text(text, protocols[i], ", batch: 1600");
+		assert_true(kpi(fitted, "throughput_per_s") > 1.1 * kpi(whole, "throughput_per_s"));
+		outcome_close(fitted);
+		outcome_close(whole);
+	}
+}
