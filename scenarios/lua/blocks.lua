@@ -4,7 +4,7 @@
 -- if all its ancestors are known, and then also has a `digest` and a `height`. Missing blocks are fetched.
 -- Old blocks stay for validators that lag behind, but their transactions are packed into a string.
 
-local batch = parameter("batch", 400, "maximum number of transactions in a block; synod fits the default to the load", 1)
+local batch = parameter("batch", 400, "maximum transactions in a block; synod fits the default to the load", 1)
 local fetch_after = parameter("fetch_after", "2 delays", "time after which a validator asks for a missing block")
 recovery("fetch", "fetched")
 

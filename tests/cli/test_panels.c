@@ -268,7 +268,7 @@ TEST(a_default_figure_names_its_setting_and_shows_small_errors)
 	expect("grep -c '^set logscale y' f.gp", 0, "1\n");
 	expect("where='--kind panels -w attacks.0.offset=5'; " DRAW "grep -c '^set logscale y' f.gp", 1, "0");
 	expect("where='--kind line --kpi mae'; " DRAW "grep ytics f.gp", 0, "'2e11' 2e+11");
-	expect("where='--kind heat --x workload.quorum'; " DRAW "cat f.gp", 0, "('all 7' 0, '5 (auto)' 1)");
+	expect("where='--kind heat --x workload.quorum'; " DRAW "cat f.gp", 0, "('all 7' 0, 'auto' 1)");
 	expect(
 		"where='--kind heat --x faults.0.nodes --by workload.quorum'; " DRAW "cat f.gp", 0, "number of affected nodes");
 }
@@ -418,7 +418,7 @@ TEST(a_default_figure_tells_throughput_from_capacity)
 TEST(the_disagreement_replaces_the_throughput_but_not_the_messages)
 {
 	write_file("s.yaml",
-		"validators: 7\nworkload: dimweight\nattacks: [{kind: random, count: 2}]\nstop: {items: 150}\n"
+		"validators: 7\nworkload: {kind: dimweight, quorum: 5}\nattacks: [{kind: random, count: 2}]\nstop: {items: 150}\n"
 		"replications: 3\nsweep: {protocol: [raft, none], attacks.0.kind: [random, targeted]}\n");
 	expect(
 		"$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD plot s.h5 -o s.svg --force && ! grep throughput s.svg && grep disagreement s.svg",
@@ -430,7 +430,7 @@ TEST(the_disagreement_replaces_the_throughput_but_not_the_messages)
 		"$SYNOD run s.yaml -q -o s.h5 --force --set 'sweep.protocol=[raft, pbft]' >said && $SYNOD plot s.h5 -o s.svg --force && ! grep disagreement s.svg",
 		0, NULL);
 	write_file("votes.csv", "truth,a,b,c,d\nx,x,x,y,y\ny,y,x,y,x\nx,y,x,x,y\n");
-	write_file("s.yaml", "workload: {kind: readings, data: votes.csv}\nsweep: {protocol: [raft, none]}\n");
+	write_file("s.yaml", "workload: {kind: readings, data: votes.csv, quorum: 3}\naggregator: {kind: majority, ties: first}\nsweep: {protocol: [raft, none]}\n");
 	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD plot s.h5 -o s.svg --force && grep diverging s.svg", 0,
 		NULL);
 }

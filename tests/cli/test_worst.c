@@ -212,7 +212,7 @@ TEST(finds_the_worst_attack)
 TEST(the_most_profitable_deviation_completes)
 {
 	write_file("p.yaml",
-		"validators: 4\nprotocol: central\nworkload: readings\nstop: {items: 20}\nrewards: proportional\n"
+		"validators: 4\nprotocol: central\nworkload: {kind: readings, quorum: 3, data: {kind: walk, noise: 0}}\nstop: {items: 20}\nrewards: proportional\n"
 		"costs: {prediction: 0.0001 ether, gas_price: 0}\n");
 	expect(
 		"$SYNOD explore p.yaml --worst profit_of_attackers --liars 1 --runs 150 -q -o paid >said; "

@@ -7,8 +7,8 @@ The expected values follow from the scenario alone:
 
 1. A load far below the capacity gets a throughput within 5 % of its arrival rate, whatever the default length is.
 2. A fault happens whenever it is due, and all points of its sweep last equally long.
-3. While no quorum exists, nothing is served. `availability` is therefore at most the fraction of the time with a quorum,
-   and falls as the outage grows.
+3. While no quorum exists, nothing is served. `availability` is therefore at most the fraction of the time with a
+   quorum, and falls as the outage grows.
 4. A fault that does nothing changes no result of a sweep.
 5. On a healthy network with constant delays, retransmissions change the messages and the latency by at most 10 %.
 """

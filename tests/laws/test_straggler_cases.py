@@ -9,7 +9,7 @@ sys.dont_write_bytecode = True
 from studies import Study  # noqa: E402
 
 PARCELS = {"validators": 4, "protocol": "pbft", "replications": 1, "network": {"latency": "10 ms"},
-           "workload": {"kind": "dimweight", "arrivals": {"kind": "regular", "rate": "2 /s"}},
+           "workload": {"kind": "dimweight", "quorum": 3, "arrivals": {"kind": "regular", "rate": "2 /s"}},
            "stop": {"items": 8}, "record": ["decisions"]}
 SLOW = {"kind": "slow-node", "nodes": [3], "delay": "200 ms"}
 

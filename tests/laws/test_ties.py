@@ -21,7 +21,7 @@ DIRECTED = {
     "yuma": "takes weights, and clips them only from above",
 }
 # A bin of `majority` includes only its lower edge, so no value may lie on an edge.
-OPTIONS = {"fltrust": ["--set", "trusted=0"], "majority": ["--set", "bin=0.05"]}
+OPTIONS = {"fltrust": ["--set", "trusted=0"], "majority": ["--set", "bin=0.05", "--set", "ties=first"]}
 WITH_DECIMAL_TIES = ["mda", "mean-around-median", "monna"]
 DNC_SHARE = 0.05  # of the tables, in which rounding may settle a tie between projections
 

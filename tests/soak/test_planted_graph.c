@@ -64,23 +64,6 @@ static const char slow_slots[] =
 	"attacks:\n"
 	"  - {kind: min-sum, nodes: [1], perturbation: std, direction: up, from: 4227 ms, until: 6492 ms}\n";
 
-/* Late messages and a short timeout make validators skip different leaders. */
-static const char skipped_leaders[] =
-	"validators: 4\n"
-	"protocol: {kind: bullshark, leader_timeout: 8 ms%s}\n"
-	"network: {latency: 10 ms}\n"
-	"workload: {kind: kv, clients: 2, conflict: 1, arrivals: {kind: poisson, rate: 20.7 /s}}\n"
-	"stop: {items: 51}\n"
-	"seed: 171\n"
-	"liveness_bound: 150 s\n"
-	"faults:\n"
-	"  - {kind: slow-node, delay: 84 ms, nodes: [0, 1], from: 2083 ms, until: 2267 ms}\n"
-	"  - {kind: rule, message: all, from_nodes: [3, 0], to_nodes: [0, 3], view: 3, action: drop, from: 41 ms, until: 1506 ms}\n"
-	"  - {kind: reorder, probability: 0.6, delay: 147 ms, from: 285 ms, until: 2220 ms}\n"
-	"  - {kind: reorder, probability: 0.4, delay: 627 ms, from: 569 ms, until: 1132 ms}\n"
-	"  - {kind: duplicate, probability: 0.1, from: 1705 ms, until: 2197 ms}\n"
-	"  - {kind: slow-node, delay: 1 ns, nodes: [0], until: 1 ns}\n"; /* messages pass processors from the start */
-
 TEST(graph)
 {
 	static const struct bug bugs[] = {
@@ -89,7 +72,7 @@ TEST(graph)
 		{"anchor-early", "mysticeti", CHAIN_BROKEN, slow_slots, .settings = ", leaders: 4"},
 		{"commit-short", "bullshark", CHAIN_BROKEN, one_vote},
 		{"both-voted", "bullshark", CHAIN_BROKEN, two_headers},
-		{"latest-first", "bullshark", CHAIN_BROKEN, skipped_leaders},
+		{"latest-first", "bullshark", CHAIN_BROKEN, .run = 1377},
 		{"certificate-short", "mysticeti", CHAIN_BROKEN, too_few_votes},
 		{"both-counted", "mysticeti", CHAIN_BROKEN, two_against},
 	};

@@ -154,8 +154,9 @@ TEST(forgetting_changes_no_result)
 		int median_ms;
 	} rows[] = {{"slots: 4", 10}, {"slots: 4", 2500}, {"slots: 4, subnets: 1, confirmations: 2", 2500},
 		{"slots: 4, keys: 24, subnets: 2, aggregators: 2", 6000}};
-	static const char text[] = "validators: 6\nprotocol: {kind: gasper, %s}\nstop: {time: 100000 s}\n"
-							   "network: {latency: {kind: lognormal, median: %d ms, sigma: 1}}\n" FEW_REQUESTS "%s";
+	static const char text[] =
+		"validators: 6\nprotocol: {kind: gasper, %s}\nstop: {time: 100000 s}\n"
+		"network: {latency: {kind: lognormal, median: %d ms, sigma: 1}, repetitions: with-faults}\n" FEW_REQUESTS "%s";
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		struct outcome *forgets = run_text(text, rows[i].protocol, rows[i].median_ms, "");
 		struct outcome *keeps = run_text(text, rows[i].protocol, rows[i].median_ms, "record: [decisions]\n");

@@ -49,10 +49,15 @@ static double noise_variance(const struct walk *walk)
 	return own * own + shared * shared;
 }
 
+static double automatic_noise(const struct walk *walk)
+{
+	return walk->start == 0 ? walk->sd : NOISE_OF_START * fabs(walk->start);
+}
+
 void walk_choose_noise(struct walk *walk, bool has_other_noise)
 {
 	if (walk->noise < 0 && walk->shared_noise < 0 && !has_other_noise) {
-		walk->noise = walk->start == 0 ? walk->sd : NOISE_OF_START * fabs(walk->start);
+		walk->noise = automatic_noise(walk);
 	}
 	walk->noise = fmax(walk->noise, 0);
 	walk->shared_noise = fmax(walk->shared_noise, 0);
@@ -69,7 +74,9 @@ void walk_describe(const struct walk *walk, struct readings_data *data, struct a
 	struct walk *copy = arena_new(arena, struct walk);
 	*copy = *walk;
 	const double lasts_s = PERIODS_DEFAULT * sim_time_to_s(walk->every_ns);
-	const double reach = 3 * sqrt(variance_per_s(walk) * lasts_s + noise_variance(walk));
+	/* The noise is chosen later, so the range always has room for the automatic one. */
+	const double noise = fmax(noise_variance(walk), automatic_noise(walk) * automatic_noise(walk));
+	const double reach = 3 * sqrt(variance_per_s(walk) * lasts_s + noise);
 	data->walk = copy;
 	data->quantity = "value";
 	data->timed = data->is_series = true;
