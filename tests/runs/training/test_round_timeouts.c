@@ -23,6 +23,16 @@ TEST(a_round_takes_all_gradients_despite_jitter)
 	}
 }
 
+/* Three validators lose a gradient, and sit out the grace period. Validator 0 loses the attestation of
+ * one of the other seven, so it needs one from those three. */
+TEST(validators_attest_after_their_grace_period_without_consensus)
+{
+	assert_run(run_text("validators: 10\nprotocol: none\nworkload: {kind: fltrain, rounds: 30, " FAST_STORE "}\n"
+						"faults: [{kind: cut, from_nodes: [1], to_nodes: [7, 8, 9], from: 125 ms, until: 135 ms},\n"
+						"  {kind: cut, from_nodes: [2], to_nodes: [0], from: 135 ms, until: 145 ms}]\n"),
+		"completed", "decided = 30, latency_max_s < 1");
+}
+
 /* A round takes two instances of 40 ms. Two rounds also wait for 40 ms of grace, and order the requests to end it. */
 TEST(a_crashed_node_delays_only_two_rounds)
 {

@@ -3,7 +3,7 @@
 #include "node_jobs.h"
 #include "stale_weights.h"
 
-void attester_download(struct outside *outside, struct fl_nodes *training, uint32_t node)
+static void download(struct outside *outside, struct fl_nodes *training, uint32_t node)
 {
 	const struct session *session = session_of(outside, node);
 	struct fl_node *own = &training->nodes[node];
@@ -15,7 +15,7 @@ void attester_download(struct outside *outside, struct fl_nodes *training, uint3
 	if (own->n_aggregating > 0) {
 		return; /* otherwise late gradients would close rounds faster than the validators aggregate them */
 	}
-	if (!session->settling || session->phase != PHASE_TRAINING || !outside_alive(outside, node) ||
+	if (session->phase != PHASE_TRAINING || !outside_alive(outside, node) ||
 		(session->attested[node / 64] >> (node % 64) & 1) != 0) {
 		return;
 	}
@@ -49,6 +49,28 @@ void attester_download(struct outside *outside, struct fl_nodes *training, uint3
 		last = sim_time_add(last, testing_ns);
 	}
 	outside_timer(outside, &nodes_timers[NODES_TIMER_FETCHED], last, nodes_subject(++own->n_fetched, node));
+}
+
+void attester_download(struct outside *outside, struct fl_nodes *training, uint32_t node)
+{
+	if (session_of(outside, node)->settling) {
+		download(outside, training, node);
+	}
+}
+
+/* Without a common log, the others may have attested during the grace period, so that the round can close before this
+ * validator attests. It therefore attests first, since another one may have lost an attestation, and would otherwise wait for
+ * its `patience`. Of more than f attestations, one is honest. */
+void attester_leaves_grace(struct outside *outside, struct fl_nodes *training, uint32_t node)
+{
+	const struct session *session = session_of(outside, node);
+	uint32_t n_attested = 0;
+	for (const struct deferred *deferred = session->deferred; deferred != NULL; deferred = deferred->next) {
+		n_attested += deferred->command.kind == FL_ATTEST && deferred->command.subject == session->version->number;
+	}
+	if (outside->replicas_differ && n_attested > n_liars(training->shared)) {
+		download(outside, training, node);
+	}
 }
 
 void attester_fetch(struct outside *outside, struct fl_nodes *training, uint32_t node)

@@ -50,6 +50,8 @@ void trainer_submit(struct outside *outside, struct fl_nodes *training, uint32_t
 void attester_fetch(struct outside *outside, struct fl_nodes *training, uint32_t node);
 /* Downloads the round's blobs. An attestation of the available ones follows. */
 void attester_download(struct outside *outside, struct fl_nodes *training, uint32_t node);
+/* The gateway is about to ask for the end of the grace period. */
+void attester_leaves_grace(struct outside *outside, struct fl_nodes *training, uint32_t node);
 void attester_submit(struct outside *outside, struct fl_nodes *training, uint32_t node);
 
 /* round_items.c */

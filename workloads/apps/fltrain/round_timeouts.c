@@ -36,6 +36,7 @@ bool timeouts_is_in_grace(const struct outside *outside, const void *state, uint
 void timeouts_end_grace(struct outside *outside, void *state, uint64_t subject)
 {
 	if (timeouts_is_in_grace(outside, state, subject)) {
+		attester_leaves_grace(outside, state, (uint32_t)subject);
 		request_end(outside, state, (uint32_t)subject, WAIT_GRACE);
 	}
 }
