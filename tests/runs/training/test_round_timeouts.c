@@ -76,6 +76,18 @@ TEST(slow_nodes_do_not_destabilise_a_regression)
 	unlink(path);
 }
 
+/* The two slow nodes hold almost all samples of two or three digits. */
+TEST(the_data_of_very_slow_nodes_are_used)
+{
+	static const char text[] = "validators: 7\nprotocol: pbft\naggregator: mean\n"
+							   "workload: {kind: fltrain, rounds: 120, shards: sorted, quorum: %s,\n"
+							   "  compute: [2 s, 9 s, 2 s, 2 s, 11 s, 2 s, 2 s]}\n";
+	struct outcome *all = run_text(text, "n"), *usual = run_text(text, "auto");
+	assert_true(kpi(usual, "loss") < 2 * kpi(all, "loss"));
+	assert_run(usual, "completed", "gradients_stale = 0");
+	outcome_close(all);
+}
+
 TEST(the_default_limits_follow_the_work)
 {
 	assert_run(

@@ -153,12 +153,27 @@ static bool finish_quorum(struct fltrain *fltrain, int64_t n, const char **param
 	return fltrain->committee.plugin == NULL || committee_finish(fltrain, (uint32_t)n, param, error);
 }
 
-#define AUTO_AGE_MAX 2 /* rounds; a convention */
+#define AUTO_AGE_MAX 2 /* rounds, if all nodes are equally fast; a convention */
+
+/* With the default quorum, the limit grows with the rounds that the slowest node needs for a gradient, so that its data are
+ * not lost. With another quorum, such old gradients would destabilise the training (late_gradients.h). */
+static int64_t auto_age_max(const struct fltrain *fltrain)
+{
+	sim_time slowest_ns = 0;
+	for (uint32_t i = 0; i < fltrain->computes.n; i++) {
+		slowest_ns = fltrain_compute_ns(fltrain, i) > slowest_ns ? fltrain_compute_ns(fltrain, i) : slowest_ns;
+	}
+	if (!fltrain->common.auto_quorum || slowest_ns <= fltrain->compute_ns) {
+		return AUTO_AGE_MAX;
+	}
+	const double n_rounds = ceil((double)slowest_ns / fmax((double)fltrain->compute_ns, 1));
+	return (int64_t)fmin(AUTO_AGE_MAX * n_rounds, (double)fltrain->rounds);
+}
 
 static void finish_staleness(struct fltrain *fltrain, int64_t n_seats)
 {
 	const struct committee_settings *committee = fltrain->committee.settings;
-	fltrain->age_max = fltrain_awaits_fresh(fltrain) ? AUTO_AGE_MAX : fltrain->staleness;
+	fltrain->age_max = fltrain_awaits_fresh(fltrain) ? auto_age_max(fltrain) : fltrain->staleness;
 	if (fltrain_awaits_fresh(fltrain) || fltrain->common.auto_quorum) {
 		fltrain->n_rows_max = n_seats - (fltrain->committee.plugin == NULL ? 0 : committee->size);
 	} else {
@@ -452,7 +467,8 @@ static const struct param params[] = {
 	{PARAM(INT, "staleness", struct fltrain, staleness), .flags = PARAM_AUTO, RANGE(0, 1e6), .fallback = "auto",
 		.when = "population = none",
 		.help = "maximum age of a late gradient that is still used, in rounds. auto: gradients up to 2 rounds old "
-				"are included, but each round still waits for a quorum of fresh ones. With a number, late gradients "
+				"are included, or older ones if `quorum` is auto and `compute` makes some nodes slower. "
+				"Each round still waits for a quorum of fresh ones. With a number, late gradients "
 				"also count towards the quorum, as in FedBuff, which needs a lower `rate` or `optimiser: sgd`. 0: "
 				"late gradients are dropped"},
 	{PARAM(REAL, "stale_power", struct fltrain, stale_power), .max = 100, .fallback = "0", .when = "population = none",
