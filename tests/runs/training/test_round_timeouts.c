@@ -41,6 +41,16 @@ TEST(a_crashed_node_delays_only_two_rounds)
 		"completed", "decided = 40, latency_p50_s = .08 +- 1e-9, latency_max_s < .2");
 }
 
+/* A round orders gradients and attestations, and a request to go on after each. `patience` would take 30 s for each. */
+TEST(a_majority_does_not_wait_for_crashed_validators)
+{
+	static const char text[] = "validators: 7\nprotocol: %s\nworkload: {kind: fltrain, rounds: 30, " FAST_STORE "}\n"
+							   "faults: [{kind: crash, nodes: %s, from: 150 ms}]\n";
+	assert_run(run_text(text, "raft", "[2, 4, 6]"), "completed", "decided = 30, latency_p50_s < .3, latency_max_s < 2");
+	assert_run(run_text(text, "none", "[2, 4, 6]"), "completed", "decided = 30, latency_p50_s < .3, latency_max_s < 2");
+	assert_run(run_text(text, "none", "[2, 3, 4, 6]"), "completed", "latency_p50_s > 29");
+}
+
 /* Five features with a common factor. The noise of the label is uniform on [-1/2, 1/2], so half its variance is 1/24. */
 static void write_correlated_table(char *path)
 {

@@ -63,3 +63,25 @@ bool round_is_complete(const struct fltrain_shared *shared, const struct session
 	}
 	return true;
 }
+
+bool round_has_majority(const struct fltrain_shared *shared, const struct session *session)
+{
+	const struct workload_common *common = &shared->settings->common;
+	if (!common->has_grace || shared->committee != NULL || session->phase != PHASE_TRAINING) {
+		return false;
+	}
+	if (session->settling) {
+		return 2 * session->n_attested > shared->n_validators;
+	}
+	const uint32_t n = fltrain_awaits_fresh(shared->settings) ? session->n_fresh : session->n_rows;
+	return 2 * n > shared->n_members && n >= aggregator_n_least(&shared->aggregator, common->auto_faulty) &&
+		satisfies_rules(shared, session, n);
+}
+
+bool round_lacks(const struct fltrain_shared *shared, const struct session *session, uint32_t node)
+{
+	if (session->settling) {
+		return (session->attested[node / 64] >> (node % 64) & 1) == 0;
+	}
+	return fltrain_expects(shared, session->version, node) && !fills_quorum(shared, session, node);
+}

@@ -5,7 +5,10 @@
  * the epochs in which faults keep the log from ordering anything, since the replicated clock would stand still too.
  *
  * Without a common log, the validators are in different rounds, so one of them cannot rely on the others' ticks. Its
- * gateway asks to end the wait instead. */
+ * gateway asks to end the wait instead.
+ *
+ * With `quorum: auto`, a gateway also asks to end a wait if a majority has answered, and all others are down. As for items
+ * (workloads/items/awaited_reports.c), the simulator knows who is down. */
 #include "node_jobs.h"
 
 static void request_end(struct outside *outside, struct fl_nodes *training, uint32_t node, enum round_wait wait)
@@ -13,6 +16,34 @@ static void request_end(struct outside *outside, struct fl_nodes *training, uint
 	const uint32_t round = session_of(outside, node)->version->number;
 	nodes_submit(outside, training, node,
 		(struct command){.kind = FL_CLOSE, .subject = round, .argument = {.integer = {wait, 0}}});
+}
+
+static bool lacks_only_the_down(
+	const struct outside *outside, const struct fltrain_shared *shared, const struct session *session)
+{
+	if (session->is_in_grace || !round_has_majority(shared, session)) {
+		return false;
+	}
+	for (uint32_t i = 0; i < shared->n_validators; i++) {
+		if (round_lacks(shared, session, i) && outside_alive(outside, i)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+static void excuse_the_down(struct outside *outside, struct fl_nodes *training, uint32_t node)
+{
+	const struct session *session = session_of(outside, node);
+	struct fl_node *own = &training->nodes[node];
+	const uint64_t round = session->version->number, wait = 1 + 2 * round + session->settling;
+	if (round >= training->n_rounds || !outside_alive(outside, node) ||
+		!lacks_only_the_down(outside, training->shared, session)) {
+		own->excused_in = 0;
+	} else if (own->excused_in != wait) {
+		own->excused_in = wait;
+		request_end(outside, training, node, session->settling ? WAIT_DOWN_ATTESTERS : WAIT_DOWN_TRAINERS);
+	}
 }
 
 void timeouts_see_state(struct outside *outside, struct fl_nodes *training, uint32_t node)
@@ -26,6 +57,7 @@ void timeouts_see_state(struct outside *outside, struct fl_nodes *training, uint
 			nodes_subject(round + 1, node));
 	}
 	own->grace_in = waits ? round + 1 : 0;
+	excuse_the_down(outside, training, node);
 }
 
 bool timeouts_is_in_grace(const struct outside *outside, const void *state, uint64_t subject)
@@ -81,6 +113,7 @@ void timeouts_see_epoch(struct outside *outside, struct fl_nodes *training)
 		if (phase != PHASE_TRAINING) {
 			training->nodes[i].wait.n_epochs = 0;
 		} else if (outside_alive(outside, i) && !is_blocked) {
+			excuse_the_down(outside, training, i); /* a validator may have crashed since the latest command */
 			ticks |= pass_epoch(outside, training, i);
 		}
 		training->gateways.asked[i].rests = !ticks;

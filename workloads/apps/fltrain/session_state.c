@@ -31,6 +31,15 @@ void session_update_digest(struct session *session)
 		ballots_digest(session->ballots) + session->queue.digest;
 }
 
+static void forget_closers(const struct fltrain_shared *shared, struct session *next)
+{
+	for (uint32_t i = 0; i < shared->n_validators && next->n_closers > 0; i++) {
+		next->digest_sum -= part_digest(CLOSERS_PART, i, next->closers[i / 64] >> (i % 64) & 1);
+	}
+	next->closers = shared->first->closers;
+	next->n_closers = 0;
+}
+
 /* Starts a round without gradients. */
 static void open_round(struct fltrain_shared *shared, struct session *next, uint64_t epoch)
 {
@@ -41,6 +50,7 @@ static void open_round(struct fltrain_shared *shared, struct session *next, uint
 	for (uint32_t i = 0; i < shared->n_validators; i++) {
 		next->digest_sum -= part_digest(4, i, next->attested[i / 64] >> (i % 64) & 1);
 	}
+	forget_closers(shared, next);
 	next->rows = shared->first->rows;
 	next->holders = shared->first->holders;
 	next->attested = shared->first->attested;
@@ -82,11 +92,7 @@ static bool is_available(const struct fltrain_shared *shared, const struct sessi
 /* Ends the round's collection. */
 static void gather(struct fltrain_shared *shared, struct session *next, uint64_t epoch)
 {
-	for (uint32_t i = 0; i < shared->n_validators && next->n_closers > 0; i++) {
-		next->digest_sum -= part_digest(CLOSERS_PART, i, next->closers[i / 64] >> (i % 64) & 1);
-	}
-	next->closers = shared->first->closers;
-	next->n_closers = 0;
+	forget_closers(shared, next);
 	next->settling = true;
 	next->since = epoch;
 	next->origins = next->latest;
@@ -395,18 +401,21 @@ static void check_patience(struct fltrain_shared *shared, struct session *next, 
 	}
 }
 
-/* It takes f + 1 requests to end a grace period. Without a common log, one request is enough, and can also end `patience`. */
+/* It takes f + 1 requests to end a grace period, or a wait for validators that are down. Without a common log, one request is
+ * enough, and can also end `patience`. */
 static enum fltrain_reject end_wait(
 	struct fltrain_shared *shared, struct session *next, const struct command *command, uint64_t epoch)
 {
 	const uint32_t node = command->identity, n_words = shared->n_validators / 64 + 1;
 	const int64_t wait = command->argument.integer[0];
-	const bool applies = wait == WAIT_GRACE ? next->is_in_grace
-											: lacks_common_log(shared) && wait == session_wait(next);
+	const bool ends_patience = wait == session_wait(next) && lacks_common_log(shared);
+	const bool excuses = wait == (next->settling ? WAIT_DOWN_ATTESTERS : WAIT_DOWN_TRAINERS) &&
+		round_has_majority(shared, next);
+	const bool applies = ends_patience || excuses || (wait == WAIT_GRACE && next->is_in_grace);
 	if (next->phase != PHASE_TRAINING || command->subject != next->version->number || !applies) {
 		return FL_WRONG_STATE;
 	}
-	if (wait != WAIT_GRACE) {
+	if (ends_patience) {
 		lose_patience(shared, next, epoch);
 		return FL_FINE;
 	}
@@ -417,7 +426,12 @@ static enum fltrain_reject end_wait(
 	closers[node / 64] |= UINT64_C(1) << (node % 64);
 	next->closers = closers;
 	next->digest_sum += part_digest(CLOSERS_PART, node, 1);
-	if (++next->n_closers > n_liars(shared) || lacks_common_log(shared)) {
+	if (++next->n_closers <= n_liars(shared) && !lacks_common_log(shared)) {
+		return FL_FINE;
+	}
+	if (next->settling) {
+		close_round(shared, next, epoch);
+	} else {
 		settle(shared, next, epoch);
 	}
 	return FL_FINE;
