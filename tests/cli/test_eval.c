@@ -296,7 +296,7 @@ TEST(scenarios_know_them)
 	expect("$SYNOD check krum.yaml", 0, "faulty: 3");
 	expect("$SYNOD check krum.yaml --set validators=7 --set workload.quorum=6", 1,
 		"aggregator krum with faulty: 2 needs at least 7 predictions, but workload.quorum is 6");
-	expect("$SYNOD check krum.yaml --set sweep=none --set aggregator.kind=bulyan", 1, "needs at least 15 predictions");
+	expect("$SYNOD check krum.yaml --set sweep=none --set aggregator.kind=bulyan", 0, "faulty: 1");
 	expect("$SYNOD check krum.yaml --set sweep=none --set scorer=latency", 1,
 		"`latency` needs claimed latencies, but `dimweight` has none");
 	expect("$SYNOD list scorers", 0, "isolation");

@@ -12,7 +12,7 @@ static const char training[] =
 	"validators: 10\nprotocol: pbft\nreplications: 2\nskip_unfit: on\n"
 	"workload: {kind: fltrain, data: rows.csv, label: y, rounds: 1, compute: 100 s, patience: 30}\n"
 	"faults: [{kind: crash, nodes: [3], from: 9 h}]\n"
-	"sweep: {aggregator: [mean, median, bulyan]}\n";
+	"sweep: {aggregator: [mean, median, {kind: bulyan, faulty: 3}]}\n";
 
 static int prepare(void **state)
 {

@@ -47,7 +47,7 @@ def main():
     others = ("lua", "external", "fltrust", "dawid-skene", "yuma", "bulyan")
     kinds = [entry["name"] for entry in listed if entry["name"] not in others]
     rules = [({"kind": kind}, {"vector": 3} if kind == "foolsgold" else {}) for kind in kinds]
-    rules += [({"kind": "bulyan", "faulty": 2}, {})]  # it refuses its default
+    rules += [({"kind": "bulyan", "faulty": 2}, {})]
     rules += [({"kind": "mean", "before": step}, {}) for step in ("nnm", "bucketing", "clipping", "arc")]
     results = [obeys(random.Random(case), *rule) for case in cases(10) for rule in rules]
     print(f"{sum(results)} of {len(results)} cases keep their relative error.")

@@ -76,6 +76,13 @@ TEST(the_automatic_f_falls_after_crashes)
 		"completed", "decided = 20, training_s < 5, accuracy > .5");
 }
 
+/* Bulyan needs 4f + 3 reports, so ten allow f = 1. */
+TEST(the_automatic_f_of_bulyan_fits_the_validators)
+{
+	assert_reports(
+		run("pbft", "", "aggregator: bulyan\nattacks: [{kind: targeted, offset: 50, nodes: [4]}]\n"), 10, "mae < 1e-9");
+}
+
 TEST(the_deadline_does_not_follow_the_client_timeout)
 {
 	assert_reports(run("pbft", ", quorum: n, client_timeout: 11 s", CRASH("[8]")), 9, "latency_max_s = 2.06 +- .05");

@@ -76,7 +76,10 @@ struct range_watch *range_watch_create(
 /* The automatic `faulty` if only n > 0 validators report. */
 static inline uint32_t range_auto_faulty(const struct range_watch *watch, uint32_t n)
 {
-	return n == 3 ? watch->n_faulty_of_three : (n - 1) / 3;
+	if (n == 3) {
+		return watch->n_faulty_of_three;
+	}
+	return (n - 1) / 3 < watch->n_faulty ? (n - 1) / 3 : watch->n_faulty;
 }
 
 /* Does the rule itself assume `faulty` liars? Other rules have this parameter only for `before`. */
