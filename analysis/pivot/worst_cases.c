@@ -4,7 +4,7 @@
 #include "runs/frame.h"
 
 #define SEARCH "the search may have missed worse attacks"
-#define QUORUM "the quorum omitted some reports, and attackers may choose which ones"
+#define QUORUM "the quorum can omit reports, and a leader or other attackers may choose which ones"
 
 struct worst_cases worst_cases_of(const struct pivot *pivot)
 {
