@@ -43,9 +43,13 @@ static void note_other_scales(struct source_reader *own)
 	}
 	size_t typical = profiles_middle(profiles, own->reports, own->n_columns), n = 0;
 	const char **names = arena_array(&reader->scratch, const char *, own->n_columns);
+	bool *belongs = arena_array(&reader->scratch, bool, own->n_columns);
+	if (reader->keys->guessed) { /* `synod new` keeps faulty sensors on purpose */
+		columns_of_one_quantity(reader->table, &reader->keys->missing, profiles, own->reports, own->n_columns, belongs);
+	}
 	for (size_t i = 0; i < own->n_columns; i++) {
 		names[n] = reader->table->column_names[own->reports[i]];
-		n += !columns_alike(reader->table, &reader->keys->missing, profiles, own->reports[i], typical);
+		n += !belongs[i] && !columns_alike(reader->table, &reader->keys->missing, profiles, own->reports[i], typical);
 	}
 	if (n > 0) {
 		reader_note(reader,
