@@ -23,12 +23,32 @@ TEST(a_round_takes_all_gradients_despite_jitter)
 	}
 }
 
+/* Three validators lose a gradient, and sit out the grace period. Validator 0 loses the attestation of
+ * one of the other seven, so it needs one from those three. */
+TEST(validators_attest_after_their_grace_period_without_consensus)
+{
+	assert_run(run_text("validators: 10\nprotocol: none\nworkload: {kind: fltrain, rounds: 30, " FAST_STORE "}\n"
+						"faults: [{kind: cut, from_nodes: [1], to_nodes: [7, 8, 9], from: 125 ms, until: 135 ms},\n"
+						"  {kind: cut, from_nodes: [2], to_nodes: [0], from: 135 ms, until: 145 ms}]\n"),
+		"completed", "decided = 30, latency_max_s < 1");
+}
+
 /* A round takes two instances of 40 ms. Two rounds also wait for 40 ms of grace, and order the requests to end it. */
 TEST(a_crashed_node_delays_only_two_rounds)
 {
 	assert_run(run_text("validators: 7\nprotocol: pbft\nworkload: {kind: fltrain, rounds: 40, " FAST_STORE "}\n"
 						"faults: [{kind: crash, nodes: [5], from: 1 s}]\n"),
 		"completed", "decided = 40, latency_p50_s = .08 +- 1e-9, latency_max_s < .2");
+}
+
+/* A round orders gradients and attestations, and a request to go on after each. `patience` would take 30 s for each. */
+TEST(a_majority_does_not_wait_for_crashed_validators)
+{
+	static const char text[] = "validators: 7\nprotocol: %s\nworkload: {kind: fltrain, rounds: 30, " FAST_STORE "}\n"
+							   "faults: [{kind: crash, nodes: %s, from: 150 ms}]\n";
+	assert_run(run_text(text, "raft", "[2, 4, 6]"), "completed", "decided = 30, latency_p50_s < .3, latency_max_s < 2");
+	assert_run(run_text(text, "none", "[2, 4, 6]"), "completed", "decided = 30, latency_p50_s < .3, latency_max_s < 2");
+	assert_run(run_text(text, "none", "[2, 3, 4, 6]"), "completed", "latency_p50_s > 29");
 }
 
 /* Five features with a common factor. The noise of the label is uniform on [-1/2, 1/2], so half its variance is 1/24. */
@@ -64,6 +84,18 @@ TEST(slow_nodes_do_not_destabilise_a_regression)
 			"completed", "loss < .0833, gradient_age_mean > .1, latency_mean_s < 1.3");
 	}
 	unlink(path);
+}
+
+/* The two slow nodes hold almost all samples of two or three digits. */
+TEST(the_data_of_very_slow_nodes_are_used)
+{
+	static const char text[] = "validators: 7\nprotocol: pbft\naggregator: mean\n"
+							   "workload: {kind: fltrain, rounds: 120, shards: sorted, quorum: %s,\n"
+							   "  compute: [2 s, 9 s, 2 s, 2 s, 11 s, 2 s, 2 s]}\n";
+	struct outcome *all = run_text(text, "n"), *usual = run_text(text, "auto");
+	assert_true(kpi(usual, "loss") < 2 * kpi(all, "loss"));
+	assert_run(usual, "completed", "gradients_stale = 0");
+	outcome_close(all);
 }
 
 TEST(the_default_limits_follow_the_work)
