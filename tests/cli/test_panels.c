@@ -430,7 +430,8 @@ TEST(the_disagreement_replaces_the_throughput_but_not_the_messages)
 		"$SYNOD run s.yaml -q -o s.h5 --force --set 'sweep.protocol=[raft, pbft]' >said && $SYNOD plot s.h5 -o s.svg --force && ! grep disagreement s.svg",
 		0, NULL);
 	write_file("votes.csv", "truth,a,b,c,d\nx,x,x,y,y\ny,y,x,y,x\nx,y,x,x,y\n");
-	write_file("s.yaml", "workload: {kind: readings, data: votes.csv, quorum: 3}\naggregator: {kind: majority, ties: first}\nsweep: {protocol: [raft, none]}\n");
+	write_file("s.yaml",
+		"workload: {kind: readings, data: votes.csv, quorum: 3}\naggregator: {kind: majority, ties: first}\nsweep: {protocol: [raft, none]}\n");
 	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD plot s.h5 -o s.svg --force && grep diverging s.svg", 0,
 		NULL);
 }
