@@ -34,8 +34,8 @@ sweep:
     - [{kind: honest, nodes: [6]}]
     - [{kind: alie, nodes: [6], z: 0}]
 claims:
-  - says: Under all four rules, a selfish contributor earns over 2 milliether more than an honest one.
+  - says: Under the three rules without exclusion, a selfish contributor earns over 2 milliether more than an honest one.
     that: profit_of_attackers higher
     margin: 0.002 ether
-    where: [attacks!=honest]
+    where: [attacks!=honest, "rewards!={kind: proportional, outliers: mad, exclude: on}"]
     than: [attacks=honest]
