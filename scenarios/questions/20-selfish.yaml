@@ -6,7 +6,6 @@
 # Neighbours:
 #   with the geometric median: --set aggregator=geometric-median
 #   with the median after `nnm`: --set 'aggregator={kind: median, before: nnm}'
-#   with the geometric median and free training: --set aggregator=geometric-median --set costs.gradient=0
 #   with copied gradients: --set aggregator=geometric-median --set 'sweep={rewards: [{kind: proportional, outliers: mad, exclude: on}], attacks: [[{kind: honest, nodes: [6]}], [{kind: free-rider, nodes: [6]}]]}'
 #   with FoolsGold: --set aggregator=foolsgold --set replications=40
 #   with FoolsGold and a neural network: --set aggregator=foolsgold --set 'workload={kind: fltrain, model: mlp}' --set 'sweep={rewards: [proportional, tiered], attacks: [[{kind: honest, nodes: [6]}], [{kind: alie, nodes: [6], z: 0}]]}'
