@@ -606,9 +606,8 @@ TEST(every_rule_trains_as_at_a_server_or_declares_why_not)
 			continue;
 		}
 		const struct plugin_value *value = &scenario_point(study->file, 0)->aggregator;
-		/* Bulyan's last choices are always tied, and each peer has the gradients in another order. */
 		if (!plugin_declares(value, "depends on the origin") && !plugin_declares(value, "has a radius") &&
-			!plugin_declares(value, "trusts a validator") && strcmp((*rule)->name, "bulyan") != 0) {
+			!plugin_declares(value, "trusts a validator") && strcmp((*rule)->name, "bulyan") != 0) { /* it has ties */
 			struct outcome *server = study_run(study, 0, 0), *peers = study_run(study, 1, 0);
 			if (!(fabs(kpi(server, "loss") - kpi(peers, "loss")) < 1e-6)) {
 				fail_msg("%s: the losses are %g and %g", (*rule)->name, kpi(server, "loss"), kpi(peers, "loss"));
