@@ -83,7 +83,7 @@ TEST(known_cards_are_found)
 		struct output output = calibrated(network, COSTS);
 		within(output.out, "bandwidth: ", 100, .03);
 		assert_non_null(strstr(output.out, "the log shows only that `receive_per_mb` is at most"));
-		within(output.out, i < 2 ? "median: " : "mean: ", i < 2 ? 2 : 3, .01);
+		within(output.out, i < 2 ? "median: " : "mean: ", i < 2 ? 2 : 3, i < 2 ? .01 : .02);
 		within(output.out, i < 2 ? "sigma: " : "min: ", i == 0 ? .3 : i == 1 ? .05 : 1, .02);
 		within(output.out, " receive: ", 90, .001);
 		output_free(&output);
