@@ -98,7 +98,7 @@ struct changes {
 	double needed_s;
 };
 
-/* What begins for good is observed for as long as the time before it. */
+/* If a change begins at `at_s`, the load lasts at least twice as long, so that the run shows both states. */
 static void outlast(struct changes *changes, double at_s, bool begins)
 {
 	const double recovered_s = at_s + fmax(changes->recovery_s, RECOVERY_FRACTION * at_s);
