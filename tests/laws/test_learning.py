@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """The default training learns as well as one that waits for all gradients: test_learning.py [CASES [FIRST]]
 
-A case has no attackers, and states no quorum, staleness or rate. Over five seeds, its mean accuracy must be within
-three points of that with `quorum: n`. A regression may have twice the loss, plus 0.1. A twentieth of the cases may
+A case has no attackers, may have slow nodes, and states no quorum, staleness or rate. Over five seeds, its mean accuracy
+must be within three points of that with `quorum: n`. A regression may have twice the loss. A twentieth of the cases may
 miss this, but none may diverge unless the training with `quorum: n` does. SYNOD names the program.
 """
 import csv
@@ -24,11 +24,14 @@ def draw(rng, case):
     model = ["mlp", "linear", "logistic"][case % 3]
     data = "synthetic" if model == "linear" else rng.choice(["digits", "digits", "digits", "synthetic"])
     shards = rng.choice(SHARDS)
-    return {"seed": rng.randrange(10**6), "replications": 5, "validators": rng.randint(4, 16), "aggregator": "mean",
-            "protocol": rng.choice(["raft", "pbft", "hotstuff", "central"]),
+    n = rng.randint(4, 16)
+    slowdown = rng.choice([1, 1.5, 3, 10, 30])
+    compute = [f"{100 * (slowdown if rng.random() < .3 else 1):g} ms" for _ in range(n)]
+    return {"seed": rng.randrange(10**6), "replications": 5, "validators": n, "aggregator": "mean",
+            "protocol": rng.choice(["raft", "pbft", "hotstuff", "central", "none", "none"]),
             "network": {"latency": rng.choice(NETWORKS)},
             "workload": {"kind": "fltrain", "model": model, "data": data, "shards": shards, "rounds": ROUNDS,
-                         "evaluate_every": ROUNDS},
+                         "evaluate_every": ROUNDS, "compute": compute},
             "sweep": {"workload.quorum": ["auto", "n"]}}
 
 
@@ -59,7 +62,7 @@ if __name__ == "__main__":
             kpi = "loss" if scenario["workload"]["model"] == "linear" else "accuracy"
             default, waiting = both = runs_of(scenario)
             own, best = [statistics.fmean(float(run[kpi] or "nan") for run in runs) for runs in both]
-            is_missed = not (own <= 2 * best + .1 if kpi == "loss" else own >= best - .03)
+            is_missed = not (own <= 2 * best if kpi == "loss" else own >= best - .03)
             is_diverged = diverges(default) and not diverges(waiting)
             n_missed += is_missed
             n_diverged += is_diverged

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #define JITTER "network: {latency: {kind: uniform, min: 5 ms, max: 40 ms}}\n"
@@ -96,6 +97,44 @@ TEST(the_data_of_very_slow_nodes_are_used)
 	assert_true(kpi(usual, "loss") < 2 * kpi(all, "loss"));
 	assert_run(usual, "completed", "gradients_stale = 0");
 	outcome_close(all);
+}
+
+/* The slowest node takes 24 s, so a round takes 6 s instead of 1 s. */
+TEST(the_slowest_node_counts_in_every_fourth_round)
+{
+	static const char text[] =
+		"validators: 4\nprotocol: raft\naggregator: mean\n"
+		"workload: {kind: fltrain, rounds: 100, shards: sorted, evaluate_every: 100, quorum: %s,\n"
+		"  compute: [1 s, 24 s, 1 s, 1 s], " FAST_STORE "}\n";
+	struct outcome *all = run_text(text, "n"), *usual = run_text(text, "auto");
+	assert_true(kpi(usual, "loss") < 2 * kpi(all, "loss"));
+	assert_run(usual, "completed", "gradients_stale = 0, latency_p50_s = 6.1 +- .1");
+	outcome_close(all);
+}
+
+TEST(without_consensus_a_round_waits_for_the_slowest_node)
+{
+	static const char text[] = "validators: 7\nprotocol: %s\n" JITTER
+							   "workload: {kind: fltrain, rounds: 10, quorum: %s, " FAST_STORE ",\n"
+							   "  compute: [1 s, 3 s, 1 s, 1.2 s, 1 s, 40 s, 1 s]}\n";
+	struct outcome *all = run_text(text, "raft", "n"), *usual = run_text(text, "none", "auto");
+	assert_near(kpi(usual, "loss"), kpi(all, "loss"), 1e-12);
+	assert_run(usual, "completed", "weights_apart = 0, latency_p50_s = 40.1 +- .1");
+	outcome_close(all);
+}
+
+/* In each round, some validators lose a gradient. The others attest meanwhile, and one request ends the grace period of all. */
+TEST(every_validator_attests_every_round_without_consensus)
+{
+	struct outcome *outcome = run_text("validators: 13\nprotocol: none\nrecord: [transactions]\n"
+									   "workload: {kind: fltrain, rounds: 20, " FAST_STORE "}\n"
+									   "faults: [{kind: loss, probability: 0.01, from: 50 ms}]\n");
+	size_t n_attestations = 0;
+	for (size_t i = 0; i < n_rows(outcome, TABLE_TRANSACTIONS); i++) {
+		n_attestations += strcmp(string_at(outcome, TABLE_TRANSACTIONS, i, "kind"), "attest") == 0;
+	}
+	assert_int_equal(n_attestations, 13 * 20);
+	assert_run(outcome, "completed", "decided = 20");
 }
 
 TEST(the_default_limits_follow_the_work)

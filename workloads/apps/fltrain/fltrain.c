@@ -6,6 +6,7 @@
 #include "optimiser.h"
 #include "parallel_sessions.h"
 #include "sampled_clients.h"
+#include "straggler_limits.h"
 
 #include "base/sort_order.h"
 #include "client_params.h"
@@ -153,27 +154,9 @@ static bool finish_quorum(struct fltrain *fltrain, int64_t n, const char **param
 	return fltrain->committee.plugin == NULL || committee_finish(fltrain, (uint32_t)n, param, error);
 }
 
-#define AUTO_AGE_MAX 2 /* rounds, if all nodes are equally fast; a convention */
-
-/* With the default quorum, the limit grows with the rounds that the slowest node needs for a gradient, so that its data are
- * not lost. With another quorum, such old gradients would destabilise the training (late_gradients.h). */
-static int64_t auto_age_max(const struct fltrain *fltrain)
-{
-	sim_time slowest_ns = 0;
-	for (uint32_t i = 0; i < fltrain->computes.n; i++) {
-		slowest_ns = fltrain_compute_ns(fltrain, i) > slowest_ns ? fltrain_compute_ns(fltrain, i) : slowest_ns;
-	}
-	if (!fltrain->common.auto_quorum || slowest_ns <= fltrain->compute_ns) {
-		return AUTO_AGE_MAX;
-	}
-	const double n_rounds = ceil((double)slowest_ns / fmax((double)fltrain->compute_ns, 1));
-	return (int64_t)fmin(AUTO_AGE_MAX * n_rounds, (double)fltrain->rounds);
-}
-
-static void finish_staleness(struct fltrain *fltrain, int64_t n_seats)
+static void finish_rows_max(struct fltrain *fltrain, int64_t n_seats)
 {
 	const struct committee_settings *committee = fltrain->committee.settings;
-	fltrain->age_max = fltrain_awaits_fresh(fltrain) ? auto_age_max(fltrain) : fltrain->staleness;
 	if (fltrain_awaits_fresh(fltrain) || fltrain->common.auto_quorum) {
 		fltrain->n_rows_max = n_seats - (fltrain->committee.plugin == NULL ? 0 : committee->size);
 	} else {
@@ -221,7 +204,8 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 		!finish_store(fltrain, param, error) || !check_inputs(fltrain, param, error)) {
 		return false;
 	}
-	finish_staleness(fltrain, n);
+	straggler_limits_finish(fltrain, shape);
+	finish_rows_max(fltrain, n);
 	if (fltrain->stake < fltrain->stake_min) {
 		*param = "stake";
 		snprintf(error, 256, "must be at least stake_min (%" PRId64 "), got %" PRId64 ": otherwise, nobody can join",
@@ -269,7 +253,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 	}
 	fltrain->store.wait_ns = store_wait_ns(fltrain, shape->n_validators);
 	estimate_work(fltrain, (double)n, n_features);
-	fltrain->work.round_ns = (double)fltrain->compute_ns + (double)scoring_ns(fltrain) +
+	fltrain->work.round_ns = (double)(fltrain->compute_ns + fltrain->stragglers_ns) + (double)scoring_ns(fltrain) +
 		transfers_ns(fltrain, shape->n_validators);
 	common->memory_bytes = memory_bytes(fltrain, shape->n_validators);
 	return data_check_test(&fltrain->data, fltrain_predicts_numbers(fltrain), param, error) &&
@@ -454,7 +438,8 @@ static const struct param params[] = {
 		.fallback = "auto",
 		.help = "number of gradients that a round waits for, counting at most one per node. auto: the fraction "
 				"`quorum_share` of the validators if that is set. Otherwise auto waits for all nodes that keep up, but "
-				"only for a short grace period once it has n - floor((n-1)/3) gradients. This period also needs "
+				"only for a short grace period once it has n - floor((n-1)/3) gradients. This period is longer "
+				"if `compute` makes some nodes much slower, and also needs "
 				"enough stake if the aggregator, scorer or reward rule weights by stake"},
 	{PARAM(REAL, "quorum_share", struct fltrain, share.stated), .flags = PARAM_NONE, RANGE(0.01, 1), .fallback = "none",
 		.when = "quorum = auto", .facts = "has a quorum share",
@@ -565,7 +550,8 @@ static const struct param params[] = {
 static sim_time planned_wait(const void *settings)
 {
 	const struct fltrain *own = settings;
-	return sim_time_add(sim_time_add(own->compute_ns + scoring_ns(own), own->store.wait_ns), own->epoch_ns);
+	const sim_time work_ns = own->compute_ns + own->stragglers_ns + scoring_ns(own);
+	return sim_time_add(sim_time_add(work_ns, own->store.wait_ns), own->epoch_ns);
 }
 
 const struct app app_fltrain = {

@@ -58,39 +58,59 @@ void attester_download(struct outside *outside, struct fl_nodes *training, uint3
 	}
 }
 
-/* Without a common log, the others may have attested during the grace period, so that the round can close before this
- * validator attests. It therefore attests first, since another one may have lost an attestation, and would otherwise wait for
- * its `patience`. Of more than f attestations, one is honest. */
-void attester_leaves_grace(struct outside *outside, struct fl_nodes *training, uint32_t node)
-{
-	const struct session *session = session_of(outside, node);
-	uint32_t n_attested = 0;
-	for (const struct deferred *deferred = session->deferred; deferred != NULL; deferred = deferred->next) {
-		n_attested += deferred->command.kind == FL_ATTEST && deferred->command.subject == session->version->number;
-	}
-	if (outside->replicas_differ && n_attested > n_liars(training->shared)) {
-		download(outside, training, node);
-	}
-}
-
 void attester_fetch(struct outside *outside, struct fl_nodes *training, uint32_t node)
 {
 	training->nodes[node].downloads = true;
 	nodes_transfer_soon(outside, training);
 }
 
+static void submit(struct outside *outside, struct fl_nodes *training, uint32_t node, uint32_t round,
+	const uint64_t *held_blobs, uint32_t n_scored)
+{
+	const struct command command = {
+		.kind = FL_ATTEST,
+		.subject = round,
+		.argument = {.integer = {n_scored > 0, 0}},
+		.body = held_blobs,
+		.n_body = training->shared->n_seats / 64 + 1,
+		.bytes = training->shared->n_seats / 8 + 1 + n_scored * SCORE_BYTES,
+	};
+	training->nodes[node].n_attesting++;
+	nodes_submit(outside, training, node, command);
+}
+
 void attester_submit(struct outside *outside, struct fl_nodes *training, uint32_t node)
 {
 	struct fl_node *own = &training->nodes[node];
-	const struct command command = {
-		.kind = FL_ATTEST,
-		.subject = own->settling,
-		.argument = {.integer = {own->n_scored > 0, 0}},
-		.body = own->held_blobs,
-		.n_body = training->shared->n_seats / 64 + 1,
-		.bytes = training->shared->n_seats / 8 + 1 + own->n_scored * SCORE_BYTES,
-	};
+	const uint64_t *held_blobs = own->held_blobs;
 	own->held_blobs = NULL;
-	own->n_attesting++;
-	nodes_submit(outside, training, node, command);
+	submit(outside, training, node, own->settling, held_blobs, own->n_scored);
+}
+
+/* Without a common log, the others may attest while this validator is in its grace period, so that its round closes before it
+ * has attested. It attests all the same, because another validator may have lost an attestation, and would then wait for
+ * its `patience`. */
+void attester_see_closing(
+	struct outside *outside, struct fl_nodes *training, uint32_t node, const struct session *session)
+{
+	const struct fltrain_shared *shared = training->shared;
+	const struct fl_node *own = &training->nodes[node];
+	if (!outside->replicas_differ || !shared->settings->common.has_grace || shared->settings->server == SERVER_PLAIN) {
+		return;
+	}
+	const struct version *made = session->version;
+	for (uint32_t e = 0; e < session->n_events; e++) {
+		if (session->events[e].kind != EVENT_CLOSED) {
+			continue;
+		}
+		if (own->n_fetched == 0 || own->settling < made->before->number) {
+			uint64_t *held_blobs = arena_array(outside_arena(outside), uint64_t, shared->n_seats / 64 + 1);
+			for (uint32_t i = 0; i < shared->n_seats; i++) {
+				const bool holds = made->rows[i] != NULL && can_fetch(shared, made->rows[i], i, node);
+				held_blobs[i / 64] |= (uint64_t)holds << (i % 64);
+			}
+			submit(outside, training, node, made->before->number, held_blobs, 0);
+		}
+		made = made->before;
+	}
 }

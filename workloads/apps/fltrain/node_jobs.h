@@ -50,8 +50,9 @@ void trainer_submit(struct outside *outside, struct fl_nodes *training, uint32_t
 void attester_fetch(struct outside *outside, struct fl_nodes *training, uint32_t node);
 /* Downloads the round's blobs. An attestation of the available ones follows. */
 void attester_download(struct outside *outside, struct fl_nodes *training, uint32_t node);
-/* The gateway is about to ask for the end of the grace period. */
-void attester_leaves_grace(struct outside *outside, struct fl_nodes *training, uint32_t node);
+/* A command with events has led the node's validator to this state. */
+void attester_see_closing(
+	struct outside *outside, struct fl_nodes *training, uint32_t node, const struct session *session);
 void attester_submit(struct outside *outside, struct fl_nodes *training, uint32_t node);
 
 /* round_items.c */

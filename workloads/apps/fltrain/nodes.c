@@ -108,6 +108,7 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 	}
 	if (effect->detail != NULL) {
 		held_numbers_extend(training, node, effect->detail);
+		attester_see_closing(outside, training, node, effect->detail);
 		round_items_see(outside, training, node, effect->detail, place);
 		attester_fetch(outside, training, node);
 		if (!would_repeat(outside, training, node, effect)) {

@@ -1,7 +1,9 @@
 /* The gradients that a round waits for: its quorum, and during a grace period those of all nodes that keep up. */
 #include "session_state.h"
 
-#define MISSES_EXCUSED 2 /* rounds without a node's gradient, after which the next ones do not wait for it */
+/* Rounds without a node's gradient, after which the next ones do not wait for it. If the grace period is lengthened for slow
+ * nodes, they are awaited for as long as their gradients count. */
+#define MISSES_EXCUSED 2
 
 /* The number of gradients in a quorum. A share refers to the registered nodes that train. */
 static uint32_t n_wanted(const struct fltrain_shared *shared, const struct session *session)
@@ -46,7 +48,9 @@ bool round_has_quorum(const struct fltrain_shared *shared, const struct session 
 
 static bool awaits_node(const struct fltrain_shared *shared, const struct session *session, uint32_t node)
 {
-	const bool keeps_up = session->latest[node] + MISSES_EXCUSED > session->version->number;
+	const struct fltrain *settings = shared->settings;
+	const int64_t n_misses = settings->stragglers_ns > 0 ? settings->age_max : MISSES_EXCUSED;
+	const bool keeps_up = session->latest[node] + n_misses > session->version->number;
 	return keeps_up && session->stakes[node] != 0 && fltrain_expects(shared, session->version, node) &&
 		!fills_quorum(shared, session, node);
 }

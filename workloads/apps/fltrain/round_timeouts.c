@@ -53,8 +53,9 @@ void timeouts_see_state(struct outside *outside, struct fl_nodes *training, uint
 	const uint32_t round = session->version->number;
 	const bool waits = session->is_in_grace && round < training->n_rounds && outside_alive(outside, node);
 	if (waits && own->grace_in != round + 1) {
-		outside_after(outside, &nodes_timers[NODES_TIMER_GRACE], quorum_grace_ns(outside->longest_delay_ns),
-			nodes_subject(round + 1, node));
+		const sim_time grace_ns = sim_time_add(
+			quorum_grace_ns(outside->longest_delay_ns), training->shared->settings->stragglers_ns);
+		outside_after(outside, &nodes_timers[NODES_TIMER_GRACE], grace_ns, nodes_subject(round + 1, node));
 	}
 	own->grace_in = waits ? round + 1 : 0;
 	excuse_the_down(outside, training, node);
@@ -68,7 +69,6 @@ bool timeouts_is_in_grace(const struct outside *outside, const void *state, uint
 void timeouts_end_grace(struct outside *outside, void *state, uint64_t subject)
 {
 	if (timeouts_is_in_grace(outside, state, subject)) {
-		attester_leaves_grace(outside, state, (uint32_t)subject);
 		request_end(outside, state, (uint32_t)subject, WAIT_GRACE);
 	}
 }
