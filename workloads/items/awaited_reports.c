@@ -140,13 +140,24 @@ void awaited_see_arrival(struct application *application, uint64_t item, const b
 	}
 }
 
-const struct excused *awaited_excused(const struct application *application, uint64_t item)
+static struct item_absences known_absences(const struct application *application, uint64_t item)
 {
 	const struct awaited *own = application->awaited;
 	if (own == NULL || item < own->n_begun || item - own->n_begun >= own->n_items) {
-		return NULL;
+		return (struct item_absences){0};
 	}
-	return own->items[item - own->n_begun].excused;
+	return own->items[item - own->n_begun];
+}
+
+const struct excused *awaited_excused(const struct application *application, uint64_t item)
+{
+	return known_absences(application, item).excused;
+}
+
+uint32_t awaited_n_down(const struct application *application, uint64_t item)
+{
+	const struct excused *down = known_absences(application, item).down;
+	return down == NULL ? 0 : down->n;
 }
 
 struct quorum application_awaited(const struct application *application, uint64_t item)

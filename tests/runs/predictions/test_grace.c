@@ -76,6 +76,17 @@ TEST(the_automatic_f_falls_after_crashes)
 		"completed", "decided = 20, training_s < 5, accuracy > .5");
 }
 
+/* Six reports arrive in time, of which three are falsified. With f = 2, the trimmed mean would contain one of them. */
+TEST(only_crashes_lower_the_automatic_f_beyond_a_third)
+{
+	assert_run(run("raft", "",
+				   "aggregator: trimmed-mean\n"
+				   "attacks: [{kind: targeted, offset: 50, nodes: [0, 1, 2]}]\n"
+				   "faults: [{kind: slow-link, from_nodes: [6, 7, 8, 9], delay: 5 s}]\n"),
+		"completed", "decided = 0");
+	assert_reports(run("raft", "", "aggregator: trimmed-mean\n" CRASH("[6, 7, 8, 9]")), 6, "latency_max_s < .1");
+}
+
 /* Bulyan needs 4f + 3 reports, so ten allow f = 1. */
 TEST(the_automatic_f_of_bulyan_fits_the_validators)
 {
