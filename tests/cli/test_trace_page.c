@@ -195,4 +195,45 @@ TEST(the_texts_of_many_senders_are_cut)
 		"(`synod why` lists the other senders.)\\u000a\\u000aEach update");
 }
 
+/* `pages` is a colour scheme, followed by pairs of a page and a call of trace_controls.js. */
+static void expect_no_mistakes(const char *pages)
+{
+	if (system("command -v chromium >/dev/null") != 0) {
+		skip_without("chromium");
+	}
+	char command[1000];
+	snprintf(
+		command, sizeof(command), "python3 $SOURCE/tests/cli/browser.py $SOURCE/tests/cli/trace_controls.js %s", pages);
+	expect(command, 0, "no mistakes");
+}
+
+/* Raft's second leader serves 9 clients, which have a line each, or 30, which share one. */
+TEST(the_controls_hide_nothing_and_undo_nothing)
+{
+	write_file("k.yaml",
+		"validators: 3\nprotocol: {kind: raft, election_timeout: [100 ms, 200 ms]}\nnetwork: {latency: 5 ms}\n"
+		"workload: {kind: requests, clients: 9, arrivals: {kind: regular, rate: 100 /s}, client_timeout: 80 ms}\n"
+		"stop: {items: 60}\nfaults: [{kind: crash, nodes: [0], from: 50 ms}]\n");
+	write_decisions();
+	expect("$SYNOD trace k.yaml -o few.html && $SYNOD trace k.yaml --set workload.clients=30 -o many.html && "
+		   "$SYNOD trace k.yaml --node v2 -o v2.html && $SYNOD trace d.yaml -o d.html",
+		0, NULL);
+	expect_no_mistakes(
+		"light few.html '[...search_mistakes(), ...client_mistakes(9)]' many.html '[...client_mistakes(30), ...step_mistakes()]' "
+		"d.html 'decision_mistakes()' "
+		"v2.html \"node_mistakes($($SYNOD trace k.yaml --node v2 --kind receive | grep -c ' from [vc]'))\"");
+}
+
+/* A flapping link makes more faults than the page lists, long before two attackers exceed PBFT's bound. */
+TEST(a_page_opens_at_a_late_violation)
+{
+	write_file("late.yaml",
+		"validators: 4\nprotocol: pbft\nnetwork: {latency: 10 ms}\nstop: {time: 1500 ms}\n"
+		"workload: {kind: requests, arrivals: {kind: regular, rate: 10 /s}}\n"
+		"faults: [{kind: flap, nodes: [3], up: 1 ms, down: 1 ms, until: 1100 ms}]\n"
+		"attacks: [{kind: equivocate, nodes: [0, 1], from: 1200 ms}]\n");
+	expect("$SYNOD trace late.yaml -o late.html", 0, NULL);
+	expect_no_mistakes("dark late.html 'opening_mistakes(1000)'");
+}
+
 ALL_TESTS_WITH(prepare, remove_folder);

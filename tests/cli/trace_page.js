@@ -94,6 +94,6 @@
 	element('kinds').querySelector('input').click();
 	check(listed.length < all, 'a kind can be left out');
 	element('nodes').querySelector('input').click();
-	check(!lines.includes(0), 'a validator can be left out');
+	check(!lines.flat().includes(0), 'a validator can be left out');
 	document.title = mistakes.length === 0 ? 'no mistakes' : 'mistakes: ' + mistakes.join('; ');
 }

@@ -67,12 +67,14 @@ lines = [line for line in open(sys.argv[2], encoding='utf-8').read().split('\n')
 cuts = dict(run['cuts'])
 at = 0
 kept = set()
-for i, event in enumerate(run['events']):
+# With --node, the other ends of the messages are in the page, but not in the text. Such a page must be whole.
+traced = [event for event in run['events'] if not run['nodes'] or event[2] < 0 or event[2] in run['nodes']]
+for i, event in enumerate(traced):
     at += cuts.get(i, 0)
     assert line(event) == lines[at], (line(event), lines[at])
     kept.add(at)
     at += 1
-assert at + cuts.get(len(run['events']), 0) == len(lines) == run['selected']
+assert at + cuts.get(len(run['events']), 0) == len(lines) == run['selected'] - len(run['events']) + len(traced)
 
 # A page that is cut has the surroundings of the first faults and leader changes.
 for at, what, node, view, text in run['moments'][:20]:
@@ -85,7 +87,7 @@ sent = {(event[2], event[6]): event[0] for event in run['events'] if run['whats'
 for event in run['events']:
     if run['whats'][event[1]] == 'receive' and event[5] != event[2]:
         assert sent.get((event[5], event[6]), 0) <= event[0]
-        assert cuts or run['from'] > 0 or run['nodes'] or (event[5], event[6]) in sent, event
+        assert cuts or run['from'] > 0 or (event[5], event[6]) in sent, event
 
 # The steps of an item's critical path follow each other without gaps.
 for item, arrived, accepted, steps in run['items']:
