@@ -107,7 +107,6 @@ static void assign_keys(struct curves *curves)
 	}
 	layout_init(layout, job->frame, sets, n_sets, job_kept_keys(job) | (curves->x >= 0 ? UINT64_C(1) << curves->x : 0));
 	for (size_t row = 0; curves->left_out != NULL && row < job->frame->n_rows; row++) {
-		curves->n_left_out += curves->left_out[row];
 		layout->selected[row] &= !curves->left_out[row];
 	}
 	layout->pools = curves->pools;

@@ -74,7 +74,6 @@ struct curves {
 	bool skips_counts;     /* some line is omitted */
 	size_t n_rows;         /* of panels */
 	bool *left_out;        /* by row: runs without a place in the figure; NULL: none */
-	size_t n_left_out;     /* of them, those that would have a place */
 	size_t n_curves;       /* of each row of panels */
 	struct curve *all;
 	struct replications replications;

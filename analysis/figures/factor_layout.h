@@ -47,6 +47,7 @@ struct layout {
 	const struct frame *frame;
 	bool *selected; /* the rows that the figure stands for */
 	uint64_t inert_keys;
+	uint64_t fixed_keys;          /* the figure shows only one value of these */
 	bool unassigned[FACTORS_MAX]; /* factors with an effect that have no axis yet */
 	struct axis axes[AXIS_N];
 	struct pivot_request request; /* a cell for each place; set its options before measuring */

@@ -163,15 +163,18 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 	return curves_draw(curves, &drawing, severity, error);
 }
 
-/* Chooses the key that determines the number of attackers. */
+/* Chooses the key that determines the number of attackers. Whole lists of attacks serve only if no number is swept, since
+ * that number would get the panels or colours, and stand on the x axis as well. */
 static bool choose_attack(struct curves *curves, struct results_error *error)
 {
 	const struct figure_job *job = curves->job;
+	bool has_number = false;
+	for (size_t f = 0; f < job->frame->n_factors; f++) {
+		has_number |= factor_counts_attackers(&job->frame->factors[f]) && job->frame->factors[f].n_levels > 1;
+	}
 	for (size_t f = 0; f < job->frame->n_factors && job->request->x == NULL; f++) {
 		const struct factor *factor = &job->frame->factors[f];
-		const bool says = strncmp(factor->key, "attacks", strlen("attacks")) == 0 &&
-			(factor_counts_nodes(factor) || strstr(factor->key, ".fraction") != NULL ||
-				strchr(factor->key, '.') == NULL);
+		const bool says = has_number ? factor_counts_attackers(factor) : strcmp(factor->key, "attacks") == 0;
 		if (says && factor->n_levels > 2 && (int)f != job->by) {
 			curves->x = (int)f;
 		}
