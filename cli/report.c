@@ -20,6 +20,22 @@ static const struct option_spec options[] = {
 
 enum { OPTION_OUTPUT, OPTION_TITLE, OPTION_NAMES, OPTION_LINK, OPTION_FORCE };
 
+/* The names of the KPIs in the table of `synod show`. There are none if the file is unfinished. The caller frees the text. */
+static char *columns_of(const char *path)
+{
+	char *names = NULL;
+	size_t n_bytes;
+	struct results_error ignored; /* report_write reports it */
+	FILE *out = must(open_memstream(&names, &n_bytes));
+	struct results_file *results = results_open(path, &ignored);
+	if (results != NULL) {
+		summary_print_stored(results, &(struct summary_request){.form = SUMMARY_KPI_NAMES}, out);
+	}
+	results_close(results);
+	fclose(out);
+	return names;
+}
+
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
 	for (size_t i = 0; i < values[OPTION_LINK].n; i++) {
@@ -38,13 +54,16 @@ static int run(const struct option_values *values, const char *const *arguments,
 	kpi_list_init(&kpis, NULL);
 	const char *output = option_last(&values[OPTION_OUTPUT]);
 	char **notes = memory_zeroed((size_t)n_arguments, sizeof(*notes));
+	char **columns = memory_zeroed((size_t)n_arguments, sizeof(*columns));
 	for (int i = 0; i < n_arguments; i++) {
 		struct note_list list = {0};
 		notes[i] = notes_of_result(arguments[i], &list) ? note_list_lines(&list, false) : NULL;
 		note_list_finish(&list);
+		columns[i] = columns_of(arguments[i]);
 	}
 	struct report_request request = {
 		.notes = notes,
+		.columns = columns,
 		.paths = arguments,
 		.n_paths = (size_t)n_arguments,
 		.output = output == NULL ? "report.html" : output,
@@ -66,8 +85,10 @@ static int run(const struct option_values *values, const char *const *arguments,
 	}
 	for (int i = 0; i < n_arguments; i++) {
 		free(notes[i]);
+		free(columns[i]);
 	}
 	free(notes);
+	free(columns);
 	free(gnuplot_data);
 	return status;
 }

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "base/text_file.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -121,6 +122,20 @@ static size_t before_name(const char *at)
 	return 0;
 }
 
+struct svg_sizes svg_sizes(const char *path)
+{
+	static const char box[] = "viewBox=\"0 0 ", font[] = "font-size=\"";
+	size_t n_bytes;
+	char why[256], *text = text_file_bytes(path, INT32_MAX, &n_bytes, why);
+	const char *at = text == NULL ? NULL : strstr(text, box);
+	struct svg_sizes sizes = {.width_px = at == NULL ? 0 : strtod(at + strlen(box), NULL), .least_font_px = INFINITY};
+	while (at != NULL && (at = strstr(at + 1, font)) != NULL) {
+		sizes.least_font_px = fmin(sizes.least_font_px, strtod(at + strlen(font), NULL));
+	}
+	free(text);
+	return sizes;
+}
+
 bool html_svg(FILE *out, const char *path, const char *prefix, const char *class, struct results_error *error)
 {
 	size_t n_bytes;
@@ -140,7 +155,7 @@ bool html_svg(FILE *out, const char *path, const char *prefix, const char *class
 	int width = atoi(box + strlen("0 0 "));
 	fprintf(out,
 		"<svg xmlns=\"http://www.w3.org/2000/svg\" xmlns:xlink=\"http://www.w3.org/1999/xlink\" class=\"%s\" "
-		"style=\"max-width:%dpx\" viewBox=\"%.*s\">",
+		"style=\"--width:%dpx\" viewBox=\"%.*s\">",
 		class, width, (int)strcspn(box, "\""), box);
 	for (const char *at = body + strlen("</desc>"); *at != '\0';) {
 		size_t n = before_name(at);

@@ -23,12 +23,18 @@ enum html_prose {
 /* Writes plain text. Lines that begin with at least two spaces keep their columns, and text between backticks is code. */
 void html_prose(FILE *out, const char *text, enum html_prose prose);
 
+struct svg_sizes {
+	double width_px, least_font_px;
+};
+/* Measures an SVG file of gnuplot. The width is 0 if there is no such file. */
+struct svg_sizes svg_sizes(const char *path);
 /* Copies an SVG file of gnuplot into the page. Prefixes its names, so that they are unique. False: see `error`. */
 bool html_svg(FILE *out, const char *path, const char *prefix, const char *class, struct results_error *error);
 
 /* `points` has a cell for each point. The table fills it with one KPI after another. O(KPIs * rows). */
 
-/* Writes the swept keys, the verdicts, and the KPIs of claims, `synod run` and default panels, with caveats and meanings. */
-void report_table(FILE *out, struct pivot *points, const struct report_request *request);
+/* Writes the swept keys, the verdicts, and the KPIs of `synod run` and default panels, with caveats and meanings. `file_i` is
+ * the index of the result file in the request. */
+void report_table(FILE *out, struct pivot *points, const struct report_request *request, size_t file_i);
 
 #endif

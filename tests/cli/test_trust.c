@@ -39,7 +39,7 @@ TEST(a_single_point_shows_its_trust_by_default)
 	expect(RUN "&& $SYNOD plot s.h5 -o f.svg", 0, "kind `reputation`");
 	expect("grep -c -x '#   --by=role' f.gp", 0, "1\n");
 	expect("cp f.dat default.dat && " PLOT "--by role && cmp f.dat default.dat", 0, NULL);
-	expect("$SYNOD report s.h5 -o r.html >/dev/null && sed '/<details/q' r.html | grep -c '>targeted<'", 0, "2\n");
+	expect("$SYNOD report s.h5 -o r.html >/dev/null && sed '/<details/q' r.html | grep -c '>targeted<'", 0, "1\n");
 }
 
 TEST(roles_take_names_and_colours)
