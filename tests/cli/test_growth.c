@@ -27,7 +27,7 @@ TEST(time_grows_with_the_input)
 		const char *prepare, *command;
 		int n;
 	} rows[] = {
-		{SWEEP("stop.time", "s"), "$SYNOD plot $N.h5 --kind line --kpi messages -o f", 1100},
+		{SWEEP("stop.time", "s"), "$SYNOD plot $N.h5 --kind line --kpi messages -o f$N", 1100},
 		{SWEEP("network.latency.value", "us"), "$SYNOD report $N.h5 -o r.html", 400},
 		{"", "$SYNOD run streamlet.yaml -q --set stop.events=$N", 4000},
 	};
