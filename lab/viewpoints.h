@@ -30,8 +30,8 @@ void viewpoint_leave_attackers(struct lab *lab);
 uint32_t viewpoint_answerer(const struct lab *lab, uint32_t item);
 uint32_t viewpoint_witness(const struct lab *lab);
 
-/* Adds a note that names the witness, if some KPIs describe its replica and another honest one differs. Further
- * notes say if the turns were unequal, or if the run has ended before some honest validators could decide. */
+/* Adds a note that names the witness, if some KPIs describe its replica and another honest one differs. Another
+ * note says if the run has ended before some honest validators could decide. */
 void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const double *values);
 
 #endif

@@ -91,7 +91,6 @@ TEST(sentences_name_the_overload)
 		"$SYNOD run load.yaml -q --set 'search={largest: workload.arrivals.rate, while: latency_p99_s < 9 s}' -o limit.h5 &&"
 		"$SYNOD stats limit.h5 --words",
 		0, "The search ended because the queue grew");
-	expect("$SYNOD show limit.h5 --notes", 0, "the swept values are far apart");
 	expect("$SYNOD show load.h5 --notes", 0, "limit the throughput: ");
 }
 

@@ -43,15 +43,6 @@ TEST(each_reader_repeats_the_notes)
 	expect("$SYNOD show t.h5 --csv | grep -c '" FEW_ROWS ".* | " NO_WAIT "'", 0, "4\n");
 }
 
-TEST(the_scaling_of_features_is_stated_once)
-{
-	expect("$SYNOD show t.h5 --notes | grep -c 'features are scaled'", 0, "1\n");
-	expect("for set in label=none standardise=off data=digits; do "
-		   "$SYNOD run t.yaml -q --force -o scaled.h5 --set workload.$set >said.txt 2>&1 && "
-		   "grep -c 'features are scaled' said.txt; done | paste -s -d ,",
-		0, "1,0,0\n");
-}
-
 TEST(each_way_of_running_stores_the_same_notes)
 {
 	expect("for i in 0 1; do $SYNOD run t.yaml -q --shard $i/2 -o $i.h5; done", 0, NULL);

@@ -68,7 +68,7 @@ TEST(a_heavy_overload_fails_in_a_short_run)
 TEST(finds_exact_limits)
 {
 	expect_of(BY_DELAY, RUN "--json", 0, "\"limit\": 0.02,");
-	expect(RUN "--set 'sweep.network.latency=[40 ms, 10 ms, 1 ms]'", 0, "far apart");
+	expect(RUN "--set 'sweep.network.latency=[40 ms, 10 ms, 1 ms]'", 0, " 0.04  condition");
 	expect(RUN "--kpi latency_max_s", 0, "\n20 ms ");
 	expect_of(DELAYS "search: {smallest: network.latency, while: latency_max_s > 52 ms}\n", RUN, 0, "1  0.011 ");
 	expect_of("validators: 7\nprotocol: none\nworkload: dimweight\naggregator: median\nstop: {items: 5}\n"

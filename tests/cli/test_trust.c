@@ -76,7 +76,7 @@ TEST(a_full_table_omits_rounds_at_even_distances)
 	write_file("s.yaml",
 		"validators: 1\nprotocol: central\nscorer: mad\nrecord: [trust]\n"
 		"workload: {kind: fltrain, data: synthetic, rows: 25000, features: 2, population: 20000, cohort: 4, rounds: 30}\n");
-	expect(RUN "&& $SYNOD show s.h5 --csv | grep -c thinned-trust", 0, NULL);
+	expect(RUN, 0, NULL);
 	expect("$SYNOD show s.h5 --csv --table trust | cut -d, -f6 | sort -nu | tr '\\n' ' '", 0,
 		"round 3 7 11 15 19 23 27 29 ");
 }

@@ -40,7 +40,7 @@ TEST(honest_validators_answer_equal_shares)
 }
 
 /* One of four honest validators is wrong by 6. */
-TEST(the_turns_are_equal_if_a_leader_can_split_the_log_and_a_note_says_if_not)
+TEST(the_turns_are_equal_if_a_leader_can_split_the_log)
 {
 	static const char text[] =
 		"validators: 5\nprotocol: raft\nstop: {items: %d}\n" WALK
@@ -48,7 +48,7 @@ TEST(the_turns_are_equal_if_a_leader_can_split_the_log_and_a_note_says_if_not)
 	assert_run(noting(NULL, run_text(text, 20, 1)), "unsafe", "mae = 1.5 +- .01");
 	assert_run(noting(NULL, run_text(text, 20, 4)), "unsafe", "mae = 1.5 +- .01");
 	assert_run(noting(NULL, run_text(text, 9, 1)), "unsafe", "mae = 1.67 +- .35"); /* two or three turns, by chance */
-	assert_run(noting("use more items", run_text(text, 5, 1)), "unsafe", "mae = 1.8 +- .61");
+	assert_run(noting(NULL, run_text(text, 5, 1)), "unsafe", "mae = 1.8 +- .61");
 }
 
 /* The only item is wrong by 12 if the one validator of three that hears the lies answers it. */
@@ -87,15 +87,6 @@ TEST(no_liar_answers_while_all_honest_validators_are_down)
 	assert_run(run_text(text, "1590 ms"), "stalled", "mae = 6 +- .01");
 }
 
-TEST(a_note_says_if_a_crash_makes_the_turns_unequal)
-{
-	outcome_close(noting("may thus depend on which validator crashed",
-		run_text("validators: 3\nprotocol: none\nstop: {items: 30}\naggregator: mean\n"
-				 "workload: {kind: readings, data: walk, quorum: n, deadline: 50 ms}\n"
-				 "attacks: [{kind: targeted, nodes: [0], offset: 30, heard_by: [2]}]\n"
-				 "faults: [{kind: crash, nodes: [2], from: 1590 ms}]\n")));
-}
-
 TEST(a_validator_that_has_missed_a_contract_gets_no_items)
 {
 	assert_run(
@@ -103,13 +94,6 @@ TEST(a_validator_that_has_missed_a_contract_gets_no_items)
 			"validators: 4\nprotocol: none\nworkload: {kind: uptime, interval: 1 s}\nstop: {items: 12, time: 60 s}\n"
 			"faults: [{kind: crash, nodes: [2], until: 300 ms}]\n"),
 		"completed", "unanswered = 0");
-}
-
-TEST(a_note_says_if_links_make_unequal_turns_matter)
-{
-	static const char text[] = "validators: 5\nprotocol: exchange\nnetwork: {topology: ring}\nstop: {items: %d}\n" WALK;
-	outcome_close(noting("some had more turns than others", run_text(text, 7)));
-	outcome_close(noting(NULL, run_text(text, 10)));
 }
 
 TEST(a_liar_that_hears_the_truth_does_not_diverge)

@@ -96,8 +96,6 @@ def main():
         others = [Study(scenario | keys).table()[0] for keys in ({}, crash)]
         harm = harm_of(study.table()[0], others, delay_s)
         wrong = ""
-        if any("lagging-validator" in str(other["note_records"]) for other in others):
-            wrong = "a client leaves a validator that is not slow"
         if scenario["protocol"]["kind"] in FIXED_LEADER and \
                 re.search(rf"the one at validator {straggler}\b", study.call("show", "s.h5", "--notes", "--json")):
             wrong = "a note calls the straggler the limit"

@@ -338,7 +338,7 @@ TEST(notes_name_what_the_exchange_lacked)
 TEST(notes_name_what_a_neighbourhood_lacks)
 {
 	static const struct {
-		const char *values, *protocol, *more, *note; /* NULL: there is at most the note on unequal turns */
+		const char *values, *protocol, *more, *note; /* NULL: there is no note */
 	} rows[] = {
 		{SIX, "exchange", RING "aggregator: median" LIARS("1, 4"), NULL},
 		{SIX, "exchange", RING "aggregator: median" LIARS("1, 3"), "validator 2 had 2 attackers among 2 peers"},
@@ -358,7 +358,7 @@ TEST(notes_name_what_a_neighbourhood_lacks)
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		struct outcome *outcome = run_on(rows[i].values, 6, rows[i].protocol, rows[i].more);
 		const char *notes = outcome->summary.notes;
-		if (!rows[i].note ? *notes && strstr(notes, "honest validators rea") != notes : !strstr(notes, rows[i].note)) {
+		if (!rows[i].note ? *notes != '\0' : !strstr(notes, rows[i].note)) {
 			fail_msg("row %zu has the notes: %s", i, notes);
 		}
 		outcome_close(outcome);
