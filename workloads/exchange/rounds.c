@@ -115,9 +115,6 @@ void exchange_close(struct exchange *exchange, struct exchange_series *series)
 		return;
 	}
 	free_rounds_below(exchange, series, series->n_made);
-	for (uint32_t i = 0; i < exchange->n_validators; i++) {
-		exchange->has_skipped[i] |= series->members[i].stage != MEMBER_DONE;
-	}
 	exchange->series[series->subject] = NULL;
 	series->next_free = exchange->free_series;
 	exchange->free_series = series;
@@ -283,7 +280,6 @@ static void send_value(struct exchange *exchange, struct exchange_series *series
 	if (member->round == 0) {
 		member->begun_ns = outside_now(exchange->outside);
 	}
-	value->sent_ns = outside_now(exchange->outside);
 	member->stage = MEMBER_WAITING;
 	if (exchange->settings->wait > 0 && round->graph->of[node->id].n_receivers > 0) {
 		node_log(node, "new round -> send the value to the peers");
@@ -301,17 +297,6 @@ static void send_value(struct exchange *exchange, struct exchange_series *series
 	end_round_if_complete(exchange, series, node);
 }
 
-/* Has the value that arrives now missed its deadline, although its way took less than half of that time? */
-static bool has_lagged(
-	const struct exchange *exchange, const struct exchange_round *round, uint32_t sender, const struct node *node)
-{
-	const struct sent_value *own = &round->values[node->id];
-	const sim_time way_ns = outside_now(exchange->outside) - round->values[sender].sent_ns;
-	return !exchange->settings->is_dolev && own->row != NULL &&
-		own->n_heard < n_awaited(exchange, round->graph, node->id) && exchange->settings->deadline_ns != SIM_NEVER &&
-		way_ns < exchange->settings->deadline_ns / 2 && node_may_miss(node);
-}
-
 static void receive_value(
 	struct exchange *exchange, struct exchange_series *series, struct node *node, const struct message *message)
 {
@@ -324,7 +309,6 @@ static void receive_value(
 	} else if (message->view < series->members[node->id].round) {
 		node_log(node, "value is late");
 		round->heard[link] = HEARD_LATE;
-		exchange->lags |= message->view > 0 && has_lagged(exchange, round, message->from, node);
 	} else if (round->values[node->id].n_heard < n_awaited(exchange, round->graph, node->id)) {
 		round->heard[link] = HEARD_IN_TIME;
 		round->values[node->id].n_heard++;
@@ -387,7 +371,6 @@ static uint32_t round_to_rejoin(
 /* A validator keeps its values through a crash, and loses the messages that arrive meanwhile. */
 static void restart(struct exchange *exchange, struct node *node)
 {
-	exchange->lacks_outputs |= exchange->has_skipped[node->id];
 	for (size_t i = exchange->oldest; i < exchange->n_series; i++) {
 		struct exchange_series *series = exchange->series[i];
 		if (series == NULL || series->members[node->id].stage == MEMBER_DONE) {
@@ -422,8 +405,7 @@ struct exchange *exchange_create(struct outside *outside, const struct exchange_
 		.n_validators = n,
 		.n_audiences = outside_adversary(outside)->n_audiences,
 		.receivers = arena_array(arena, uint32_t, n),
-		.attacks = arena_array(arena, bool, n),
-		.has_skipped = arena_array(arena, bool, n)};
+		.attacks = arena_array(arena, bool, n)};
 	round_graph_make(&exchange->graph, &port->nodes[0], 0, 0);
 	for (uint32_t i = 0; i < n; i++) {
 		exchange->attacks[i] = outside_attacks(outside, i);
@@ -455,18 +437,10 @@ void exchange_remark(const struct exchange *exchange)
 		outside_add_note(exchange->outside, NOTE("no-deadline"));
 	} else if (may_wait_in_vain && settings->is_dolev && settings->rule == DOLEV_ASYNCHRONOUS) {
 		outside_add_note(exchange->outside, NOTE("too-few-values"));
-	} else if (!has_remark && exchange->lacks_outputs) {
-		outside_add_note(exchange->outside, NOTE("late-restart"));
 	} else if (!has_remark && port->n_unmixed > exchange->n_without_senders && settings->wait > 0) {
 		outside_add_note(exchange->outside, NOTE("unmixed"));
 	} else if (!has_remark && lowers_wait(exchange)) {
 		outside_add_note(exchange->outside, NOTE("few-peers"));
-	}
-	if (exchange->lags) {
-		outside_add_note(exchange->outside, NOTE("raced-deadlines"));
-	}
-	if (exchange->mixes_gaps) {
-		outside_add_note(exchange->outside, NOTE("mixed-gaps"));
 	}
 	guarantee_remark(exchange);
 }

@@ -288,17 +288,6 @@ TEST(after_a_restart_a_validator_skips_no_round_of_an_item)
 		"completed", "messages = 122");
 }
 
-TEST(a_validator_that_was_down_for_a_whole_item_gets_a_note)
-{
-	static const char text[] =
-		"validators: 3\nprotocol: {kind: exchange, deadline: 20 ms, rounds: 20}\n" RING
-		"workload: {kind: readings, data: %s, classes: off, arrivals: {kind: regular, rate: 1 /s}}\n"
-		"faults: [{kind: crash, nodes: [0], from: 0 ms, until: %s}]\n";
-	struct outcome *outcome = run_text(text, write_file(TABLE, "a,b,c\n1,2,3\n1,2,3\n1,2,3\n"), "1900 ms");
-	assert_non_null(strstr(outcome->summary.notes, "have no output for it"));
-	outcome_close(outcome);
-}
-
 /* Each validator waits for all peers, and colluders and lone liars get their lies in different ways. */
 TEST(lies_with_varying_delays_stay_the_same_on_a_full_topology)
 {
@@ -349,10 +338,7 @@ TEST(notes_name_what_a_neighbourhood_lacks)
 		{"1,2,3,4,5,6\n1,2,3,,5,6", "exchange", RING "aggregator: median" LIARS("1"), "Gaps in the data are the cause"},
 		{SIX, SOON, RING "aggregator: median" LIARS("1") THIRD_DOWN, "Crashes are the cause"},
 		{SIX, "{kind: exchange, wait: 1}", RING "aggregator: median" LIARS("1"), "lost or late"},
-		{"1,2,3,4,5,6\n1,2,3,,5,6", "exchange", "aggregator: mean", "other than the mean of the reports"},
 		{"1,2,3,4,5,6\n1,2,3,,5,6", "{kind: exchange, weights: equal}", "aggregator: mean", NULL},
-		{SIX, SOON, "network: {topology: ring, latency: {kind: exponential, mean: 1 ms}}" THIRD_DOWN,
-			"senders started the round late"},
 		{SIX, SOON, RING THIRD_DOWN, NULL},
 	};
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
