@@ -255,8 +255,6 @@ TEST(deadlines_and_networks_that_mislead_in_training)
 {
 	write_file("s.yaml",
 		"validators: 1\nprotocol: central\nnetwork: {latency: 30 ms}\nworkload: {kind: fltrain, server: plain, population: 20, rounds: 3, patience: 2, answers: {dropout: 0.3, time: 3 s}}\n");
-	only_first_says("run", "workload.patience=40", "up to one clock tick early");
-	only_first_says("run", "workload.quorum_share=0.8", "a client drops out");
 	only_first_says("check", "workload.population=none", "does not delay");
 	write_file("s.yaml",
 		"validators: 9\nprotocol: exchange\nworkload: {kind: fltrain, rounds: 30}\nattacks: [{kind: adaptive, count: 1, about: model}]\n");

@@ -222,7 +222,7 @@ class Models(Case):
             runs = synod.run({"validators": 2, "protocol": "central", "workload": workload, "record": ["classes"],
                               "stop": {"memory": "100 MB"}}, allow_external=True).runs
             self.assertEqual((runs.verdict[0], runs.accuracy[0]), ("completed", 1))
-            self.assertEqual([numpy.isnan(runs.macro_f1[0]), "1,000 classes" in runs.notes[0]], [label != 999] * 2)
+            self.assertEqual(numpy.isnan(runs.macro_f1[0]), label != 999)
 
     def test_the_figure_shows_mean_shares(self):
         result = run(blobs()[0], {**self.LEARN, "shuffle": True}, replications=3)

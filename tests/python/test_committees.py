@@ -152,7 +152,6 @@ class Committees(Case):
         self.assertEqual(notes_of(training(FIXED | {"attackers": "reverse"}, attackers=[0, 1])), "")
         self.assertIn("half of the scores that were counted", notes_of(training(colluding | {"members": [0, 1, 2, 3]})))
         self.assertIn("rejected nothing", notes_of(training(colluding | {"keep": 7})))
-        self.assertIn("without consensus", notes_of(training(colluding, quorum=5) | {"protocol": "none"}))
         self.assertIn("best case", notes_of(training()))
 
     def test_scores_cost_time(self):

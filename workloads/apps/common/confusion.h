@@ -39,6 +39,7 @@ extern const struct column classes_columns[], confusion_columns[];
 	KPI(SHARE, "macro_f1", "macro-F1", function), \
 		.covers = COVERS_FINISHED, .traits = KPI_OF_MODEL, .more_is_better = true, \
 		.help = "macro-averaged F1 score, over all classes that occur as a true or a predicted label. It is " \
-				"measured on the same decisions or final models as `accuracy`"
+				"measured on the same decisions or final models as `accuracy`, unless a model has more than 1,000 " \
+				"classes"
 
 #endif

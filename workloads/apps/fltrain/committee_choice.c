@@ -243,9 +243,7 @@ double committee_report(struct outside *outside, const struct fltrain_shared *sh
 		is_swayed |= !is_captured && ballots != NULL && 2 * ballots->n_of_attackers >= ballots->n;
 		kept_all |= has_kept_all(shared, version);
 	}
-	if (outside->replicas_differ && shared->quorum + own->size < shared->n_validators) {
-		outside_add_note(outside, NOTE("split-committee"));
-	} else if (lacks_scores) {
+	if (lacks_scores) {
 		outside_add_note(outside, NOTE("missing-scores"));
 	}
 	if (is_swayed && own->attackers != COMMITTEE_HONEST) {

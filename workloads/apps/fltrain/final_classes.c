@@ -45,10 +45,7 @@ void final_classes_report(struct outside *outside, struct fl_nodes *training, co
 		 i++) { /* a program's model may have more outputs than the data have classes */
 		n_classes = (uint32_t)fmax(n_classes, classes[i] + 1);
 	}
-	if (is_known && n_classes > LABELS_MAX) {
-		outside_add_note(outside, NOTE("many-classes"));
-		is_known = false;
-	}
+	is_known = is_known && n_classes <= LABELS_MAX;
 	struct confusion all = confusion_make(is_known ? n_classes : 0, records && is_known, &scratch);
 	for (size_t i = 0; i < n && is_known; i++) {
 		struct confusion own = confusion_make(n_classes, false, &scratch);

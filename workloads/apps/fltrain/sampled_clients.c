@@ -212,22 +212,6 @@ void cohort_closed(struct outside *outside, const struct fl_nodes *training, con
 	}
 }
 
-#define FINE_PATIENCE 20 /* a deadline of so many epochs is at most 5 % early */
-
-void cohort_remark(struct outside *outside, const struct fl_nodes *training)
-{
-	const struct fltrain_shared *shared = training->shared;
-	if (!shared->settings->answers.may_fail) {
-		return;
-	}
-	if (training->clients->n_late > 0 && shared->settings->patience < FINE_PATIENCE) {
-		outside_add_note(outside, NOTE("early-deadline"));
-	}
-	if (training->clients->n_lost > 0 && shared->quorum == shared->n_seats) {
-		outside_add_note(outside, NOTE("waits-for-dropouts"));
-	}
-}
-
 #define CLIENTS (((const struct fl_nodes *)run->application)->clients)
 
 KPI_VALUE(clients_lost, CLIENTS == NULL ? real_nan() : (double)CLIENTS->n_lost);

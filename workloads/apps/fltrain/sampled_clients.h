@@ -63,9 +63,6 @@ void cohort_refused(struct fl_nodes *training, const struct command *command);
 /* The first validator has closed the round that made this version. */
 void cohort_closed(struct outside *outside, const struct fl_nodes *training, const struct version *version);
 
-/* Tells the user at the end of a run if the deadline was coarse, or set the pace. */
-void cohort_remark(struct outside *outside, const struct fl_nodes *training);
-
 extern const struct column cohort_columns[];
 extern const struct kpi cohort_kpis[];
 
