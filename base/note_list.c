@@ -123,7 +123,9 @@ static void append(struct note_list *list, const char *record, const char *text)
 
 static void say_there_is_no_room(struct note_list *list)
 {
-	const struct note_record note = NOTE("no-room");
+	const struct note_record note = NOTE("dropped-notes",
+		"the run has further notes, which were dropped because a result file can store only a limited number of "
+		"notes for each run. Resolve the notes above to see the others");
 	if (!has_text(list, note.text)) {
 		append(list, note.words, note.text);
 	}

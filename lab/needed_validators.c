@@ -149,8 +149,13 @@ uint32_t needed_validators_report(struct lab *lab, uint32_t busiest)
 	const uint32_t needed = busiest_needed(lab, busiest);
 	if (needed != busiest) {
 		const struct spent_by spent = spent_by(lab, needed);
-		struct note_record note = NOTE("spare-validator", PHRASE("%u", busiest), PHRASE("%u", needed),
-			PHRASE("%.0f", 100 * busy_share(lab, needed)));
+		struct note_record note = NOTE_ON("busiest_validator processor_busy card_busy", "bottleneck",
+			PHRASE("validator %u is the busiest, but it does not limit", busiest), "",
+			", because the others can form a quorum without it",
+			PHRASE(
+				"Its turns as leader can still add latency. To judge the spare capacity, look at validator %u instead. "
+				"It is needed for a quorum, and is busy %.0f %% of the time",
+				needed, 100 * busy_share(lab, needed)));
 		const size_t at = strlen(note.words);
 		snprintf(note.words + at, sizeof(note.words) - at, NEEDED_LOAD_WORD "%u,%.4f,%.4f", needed,
 			spent.processor_share, spent.card_share);

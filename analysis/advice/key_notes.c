@@ -31,7 +31,8 @@ void advice_on_idle_keys(const struct summary *summary, struct diagnostics *diag
 			continue;
 		}
 		const bool records = scenario_point(summary->file, 0)->record.n > 0;
-		const struct note_record note = records ? NOTE("equal-runs") : NOTE("idle-key");
+		const struct note_record note = NOTE(
+			"idle-key", records ? " (the tables listed in `record` were not compared)" : "");
 		if (notes == NULL) {
 			scenario_warning(summary->file, k, diagnostics, note.text);
 		} else {

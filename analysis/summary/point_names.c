@@ -6,6 +6,7 @@
 
 #include "base/memory.h"
 #include "base/spelling.h"
+#include "base/text_wrap.h"
 #include "scenarios/study.h"
 
 #include <assert.h>
@@ -346,7 +347,10 @@ void summary_point_notes(
 		}
 	}
 	if (has_more) {
-		summary_say_if(summary, has_variant, &variant, NOTE("further-points"), notes);
+		struct note_record note = NOTE("dropped-notes",
+			"the previous note also applies to other points of the sweep, although its numbers and names differ there");
+		text_append(note.words, sizeof(note.words), " " CONTINUES_WORD "=1");
+		summary_say_if(summary, has_variant, &variant, note, notes);
 	}
 	free(points);
 }

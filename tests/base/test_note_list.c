@@ -54,5 +54,5 @@ TEST(a_full_column_keeps_the_highest_priorities_and_says_so)
 	note_list_finish(&list);
 	assert_null(strstr(records, "kept-all"));
 	assert_memory_equal(records, "own | own", 9);
-	assert_non_null(strstr(records, "own | no-room | diverged loss"));
+	assert_non_null(strstr(records, "own | dropped-notes | diverged loss"));
 }

@@ -24,9 +24,10 @@ def latencies_ms(scenario):
 
 
 def notes_of(scenario):
+    """The texts of the notes by their codes. A note `bottleneck` is found under its first KPI instead."""
     notes = json.loads(Study({"replications": 1} | scenario).call("show", "s.h5", "--notes", "--json"))
     notes = notes["notes"] if isinstance(notes, dict) else notes
-    return {note["code"]: note["text"] for note in notes}
+    return {note["kpis"][0] if note["code"] == "bottleneck" else note["code"]: note["text"] for note in notes}
 
 
 class Replies(unittest.TestCase):
@@ -183,11 +184,11 @@ class Limits(unittest.TestCase):
     def test_a_spare_validator_is_no_limit(self):
         for protocol in "pbft", "raft", "tendermint":
             notes = self.notes(50, protocol)
-            self.assertIn("validator 3 is the busiest", notes["spare-validator"])
-            self.assertNotIn("bottleneck", notes)
+            self.assertIn("validator 3 is the busiest", notes["busiest_validator"])
+            self.assertNotIn("throughput_per_s", notes)
 
     def test_the_needed_validators_are_the_limit(self):
-        self.assertRegex(self.notes(150)["bottleneck"], "the one at validator [012] is (99|100) % busy")
+        self.assertRegex(self.notes(150)["throughput_per_s"], "the one at validator [012] is (99|100) % busy")
 
     def test_why_names_only_a_needed_machine(self):
         like = 3 * ["server"] + [{"kind": "board", "slowdown": 4}]
@@ -204,12 +205,12 @@ class Limits(unittest.TestCase):
             notes = notes_of({"validators": 4, "protocol": protocol, "node": {"like": like, "cores": 1},
                               "scorer": {"kind": "mad", "cost": "5 ms"}, "stop": {"time": "4 s"},
                               "workload": {"kind": "dimweight", "arrivals": "40 /s"}})
-            self.assertEqual("bottleneck" in notes, limits, (protocol, n_fast))
+            self.assertEqual("throughput_per_s" in notes, limits, (protocol, n_fast))
 
     def test_a_quorum_of_all_needs_the_slowest(self):
         notes = self.notes(50, quorum="n", deadline="100 s")
-        self.assertIn("the one at validator 3", notes["bottleneck"])
-        self.assertNotIn("spare-validator", notes)
+        self.assertIn("the one at validator 3", notes["throughput_per_s"])
+        self.assertNotIn("busiest_validator", notes)
 
 
 class Overloads(unittest.TestCase):

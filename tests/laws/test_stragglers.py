@@ -8,8 +8,7 @@ In at least 95 % of the cases, the run with the straggler must meet both conditi
 1. Its verdict is no worse than both others, and it is overloaded only if one of them is.
 2. Its 99th percentile of latency is at most 1.25 times the larger of the other two, plus two network delays.
 
-In every case, the clients of the other two runs must stay with their validators. Under Raft and PBFT, no note may call
-the straggler the limit of the throughput.
+Under Raft and PBFT, no note may call the straggler the limit of the throughput in any case.
 
 Usage: test_stragglers.py [N [FIRST]]. $SYNOD is the program."""
 import json

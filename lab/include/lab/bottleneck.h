@@ -32,7 +32,7 @@ struct resource_use {
 
 enum bottleneck bottleneck_of(const struct resource_use *use);
 
-/* In the record of the note `spare-validator`, this word gives the number of the busiest validator that the quorums need, and
+/* In the record of a run's note `bottleneck`, this word gives the number of the busiest validator that the quorums need, and
  * the busy shares of its CPU and its card, with commas between them. */
 #define NEEDED_LOAD_WORD " needed="
 /* If a record has this word, its numbers replace the KPIs of the busiest validator. Call it before the functions below. */
