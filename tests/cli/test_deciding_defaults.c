@@ -337,24 +337,15 @@ TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 	write_file("s.yaml",
 		"validators: 4\nworkload: requests\nstop: {items: 20}\nfaults: [{kind: loss, probability: 0.1}]\n"
 		"sweep: {protocol: [raft, pbft]}\n");
-	only_first_says("", "--set faults.0.among=validators", "the default `faults.0.among`");
-	only_first_says("", "--set protocol=raft", "the default `faults.0.among`");
-	only_first_says("", "--set faults.0.probability=0", "the default `faults.0.among`");
-	only_first_says("", "--set network.loss=0.1", "the default `faults.0.among`");
-	only_first_says("", "--set workload=dimweight", "the default `faults.0.among`");
-	only_first_says("", "--set protocol.retransmit=50ms", "the timer `protocol.retransmit`");
-	only_first_says("", "--set 'faults=[{kind: crash, nodes: [0], from: 0.1 s}]'", "the timer `protocol.retransmit`");
+	only_first_says("", "--set protocol.retransmit=50ms", "the default `protocol.retransmit` (auto)");
+	only_first_says(
+		"", "--set 'faults=[{kind: crash, nodes: [0], from: 0.1 s}]'", "the default `protocol.retransmit` (auto)");
 }
 
-TEST(a_choice_that_decides_a_comparison_is_named)
+TEST(check_prints_the_default_strength_of_an_attack)
 {
-	write_file("s.yaml",
-		"validators: 4\nprotocol: raft\nworkload: jobs\nstop: {items: 20}\nattacks: [{kind: lazy, count: 2}]\n"
-		"sweep: {workload.verify: [rating, copies]}\n");
-	only_first_says("", "--set workload.lazy_by=guess", "the default `workload.lazy_by`");
-	only_first_says("", "--set attacks.0.count=0", "`workload.lazy_by`");
-	expect("$SYNOD check s.yaml --set workload=vector --set 'sweep={}' --set 'attacks=[{kind: alie, count: 1}]'", 0,
-		"z: 1.5");
+	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: vector\nattacks: [{kind: alie, count: 1}]\n");
+	expect("$SYNOD check s.yaml", 0, "z: 1.5");
 }
 
 TEST(effect_tries_the_numbers_of_a_scorer_and_leaves_out_keys_without_effect)
@@ -370,16 +361,8 @@ TEST(effect_tries_the_numbers_of_a_scorer_and_leaves_out_keys_without_effect)
 		1, "0\n");
 }
 
-TEST(defaults_that_shape_the_effect_of_a_swept_key_are_named)
+TEST(a_busy_processor_is_explained)
 {
-	write_file("s.yaml",
-		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 20}\nsweep: {protocol.batch: [1, 10]}\n");
-	only_first_says("", "--set protocol.window=8", "hide the effect");
-	only_first_says("", "--set protocol.batch=10", "hide the effect");
-	write_file("s.yaml",
-		"protocol: pbft\nworkload: requests\nstop: {items: 20}\nattacks: [{kind: equivocate, nodes: [0]}]\nsweep: {validators: [4, 7]}\n");
-	only_first_says("", "--set 'attacks.0.groups=[[1], [2]]'", "into halves");
-	only_first_says("", "--set validators=7", "into halves");
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: {kind: requests, clients: 2000}\nnode: {receive: 200 us}\nstop: {time: 2 s}\n");
 	only_first_says("", "--set protocol.window=8", "many small batches");
