@@ -427,6 +427,14 @@ TEST(the_legend_has_the_window_and_after_faults_the_timeout_of_clients)
 	only_first_says("--long --set protocol=hotstuff", "--long --set protocol=none", "`workload.client_timeout`");
 }
 
+TEST(the_legend_says_that_a_loss_spares_the_clients)
+{
+	write_file("s.yaml",
+		"validators: 3\nprotocol: raft\nworkload: requests\nstop: {items: 9}\nfaults: [{kind: loss, probability: 0.2}]\n");
+	only_first_says("--long", "--long --set faults.0.among=validators", "`faults.0.among` is validators");
+	only_first_says("--long", "--long --set workload=dimweight", "`faults.0.among` is validators");
+}
+
 TEST(the_legend_has_the_growth_of_timeouts_if_leaders_may_fail)
 {
 	write_file("s.yaml", "validators: 7\nprotocol: jolteon\nworkload: vector\nstop: {items: 2}\n");
