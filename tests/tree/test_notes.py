@@ -9,6 +9,7 @@ import sys
 
 STRING = r'"(?:\\.|[^"\\\n])*"'
 TOKEN = re.compile(rf"{STRING}|'(?:\\.|[^'\\\n])*'|/\*.*?\*/|\w+|\S", re.S)
+CODES_MAX = 115  # users stop reading notes if there are too many kinds
 FOLDERS = "analysis attacks base cli lab protocols results scenarios sim studies workloads".split()
 # These functions take a sentence without a declaration, which only modules and programs may give. The workload
 # `vector` is also installed as the example of a module.
@@ -72,6 +73,9 @@ def main(root):
     sources = {str(path.relative_to(root)): path.read_text() for path in paths}
     users = {path: text for path, text in sources.items() if re.search("NOTE|outside_(note|remark)", text)}
     found = list(faults(sources["base/declared_notes.c"], users))
+    n_codes = len(re.findall(r'\bON_(?:RUN|SWEEP)\("', sources["base/declared_notes.c"]))
+    if n_codes > CODES_MAX:
+        found.append(f"there are {n_codes} codes of notes, but at most {CODES_MAX} are allowed")
     sys.exit("\n".join(found) or None)
 
 
