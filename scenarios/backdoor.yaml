@@ -10,7 +10,7 @@ stop: {items: 100}
 validators: 10
 protocol: pbft
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: fltrain, quorum: n, weight_decay: 0.01, evaluate_every: 2}
+workload: {kind: fltrain, weight_decay: 0.01, evaluate_every: 2}
 aggregator: mean
 attacks: [{kind: backdoor, count: 1, share: 0.5, scale: 10, from_round: 20, until_round: 40}]
 record: [rounds]

@@ -8,7 +8,7 @@ seed: 2
 replications: 20
 validators: 20
 protocol: pbft
-workload: {kind: fltrain, optimiser: sgd, rate: 1, rounds: 40, minibatch: 0, quorum: n, evaluate_every: 40}
+workload: {kind: fltrain, optimiser: sgd, rate: 1, rounds: 40, minibatch: 0, evaluate_every: 40}
 attacks: [{kind: sign-flip, factor: 4}]
 sweep:
   workload.shards: [equal, {kind: dirichlet, alpha: 0.3}]

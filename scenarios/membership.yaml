@@ -9,7 +9,7 @@ replications: 20
 validators: 10
 protocol: pbft
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: dimweight, quorum: n, arrivals: {kind: regular, rate: 2 /s}}
+workload: {kind: dimweight, arrivals: {kind: regular, rate: 2 /s}}
 aggregator: mean
 membership: {kind: suspend, every: 20}
 stop: {items: 75}

@@ -1,4 +1,6 @@
 # Which defence limits the error, against the attacks of `three-attacks` and against stronger ones?
+#
+# Decisions have no grace period (`quorum: n`), because the worst errors are exact only if nobody can choose among the reports.
 title: Defences against three attackers in ten
 validators: 10
 protocol: pbft

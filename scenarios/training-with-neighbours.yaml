@@ -9,7 +9,7 @@ seed: 1
 replications: 5
 validators: 10
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: fltrain, quorum: n, compute: 10 ms, evaluate_every: 1000, store: {copies: 1, availability: 1}}
+workload: {kind: fltrain, compute: 10 ms, evaluate_every: 1000, store: {copies: 1, availability: 1}}
 attacks:
   - {kind: sign-flip, factor: 10}
 sweep:

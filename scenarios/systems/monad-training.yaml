@@ -10,7 +10,7 @@ seed: 1
 stop: {items: 30}
 validators: 5
 protocol: monadbft
-workload: {kind: fltrain, quorum: n}
+workload: fltrain
 rewards: {kind: proportional, pool: 0.1 ether, epochs: 3, work: 50 s}
 record: [validators]
 sweep:

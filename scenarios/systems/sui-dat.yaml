@@ -11,7 +11,7 @@ replications: 5
 stop: {items: 60}
 validators: 10
 protocol: mysticeti
-workload: {kind: fltrain, quorum: n, store: {nodes: 5, copies: 2}, pause_at: 2 s, resume_at: 7 s}
+workload: {kind: fltrain, store: {nodes: 5, copies: 2}, pause_at: 2 s, resume_at: 7 s}
 aggregator: mean
 attacks: [{kind: sign-flip, count: 3, factor: 10}]
 record: [rounds]
