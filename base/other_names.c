@@ -14,6 +14,7 @@ static const char *const names[][2] = {{"validators", "n|node|replica|peer|numno
 	{"inner-product", "ipm|innerproductmanipulation|fallofempire|foe"},
 	{"random", "gaussian|gauss|noise|gaussiannoise"}, {"normal", "gaussian|gauss"},
 	{"sign-flip", "bitflip|signflipping"}, {"inflation", "scaling|boosting"}, {"backdoor", "trojan|badnet"},
+	{"slow-primary", "delay|slowleader|slowproposer|delayleader|delayedleader|delayproposal|delayedproposal"},
 	{"mean", "fedavg|average|avg"}, {"median", "cwmed|comed|coordinatewisemedian"}, {"trimmed-mean", "cwtm|trmean"},
 	{"geometric-median", "rfa|geomed|gm"}, {"centered-clipping", "cc|cclip"}, {"majority", "vote|voting|plurality"},
 	{"kpis", "metric|measure"}, {"accuracy", "acc|testaccuracy|testacc"}, {"loss", "error|testloss"}, {"mae", "error"},

@@ -23,6 +23,12 @@ TEST(usual_other_names_lead_to_the_right_one)
 		{"run small.yaml --set protocol.timeout=200ms", "it is called `election_timeout` here"},
 		{"run small.yaml --set protocol=pbft --set protocol.timeout=200ms", "it is called `view_timeout` here"},
 		{"run small.yaml --set workload.rate=10/s", "it is called `arrivals` here"},
+		{"run small.yaml --set 'attacks=[{kind: delay}]'", "did you mean `slow-primary`?"},
+		{"run small.yaml --set 'attacks=[{kind: slow_proposer}]'", "did you mean `slow-primary`?"},
+		{"run small.yaml --set 'faults=[{kind: slow-leader}]'", "did you mean the attack `slow-primary`?"},
+		{"run small.yaml --set 'faults=[{kind: equivocate}]'", "did you mean the attack `equivocate`?"},
+		{"run small.yaml --set 'faults=[{kind: delay}]'", "{kind: rule, action: delay}"},
+		{"list slow-leader", "did you mean 'slow-primary'?"},
 		{"run small.yaml --set attacks.0.count=2", "as in --set 'attacks=[{kind: KIND, count: 2}]'"},
 		{"run small.yaml --set 'faults=[]' --set faults.0.kind=crash", "as in --set 'faults=[{kind: KIND}]'"},
 	};
