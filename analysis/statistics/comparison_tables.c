@@ -74,6 +74,7 @@ static void print_overall_briefly(struct stats_table *table, const struct overal
 		const struct overall *own = &table->comparisons->overall[grouping->groups[i].part];
 		doubtful = doubtful || (own == overall && table->comparisons->normal_p[i] < .05);
 	}
+	doubtful = doubtful && overall->n >= RANKED_MIN * (paired ? 1 : overall->n_groups);
 	if (overall->n_groups < 3 || table->comparisons->reference != SIZE_MAX) {
 		return;
 	}
@@ -225,6 +226,20 @@ static void print_two_way(const struct comparisons *comparisons, FILE *out)
 	}
 }
 
+/* Names the p-value that the column `Holm` corrects in a table with pairs. */
+static const char *corrected_words(const struct comparisons *all)
+{
+	bool has_ranks = false, has_t = false;
+	for (const struct comparison *comparison = all->list; comparison < all->list + all->n; comparison++) {
+		has_ranks |= !isnan(comparison->holm_p) && comparison->can_rank;
+		has_t |= !isnan(comparison->holm_p) && !comparison->can_rank;
+	}
+	if (has_t && has_ranks) {
+		return "rank p (or p of the t-test, where the values are too few for a rank test)";
+	}
+	return has_t ? "p of the t-test (the values are too few for a rank test)" : "rank p";
+}
+
 /* Explains the columns. */
 static void print_column_notes(const struct stats_table *table)
 {
@@ -234,21 +249,20 @@ static void print_column_notes(const struct stats_table *table)
 	if (all->n == 0) {
 		fprintf(table->out, "Nothing to compare: no two groups differ only in `%s`.\n", table->data->grouping.key);
 	} else if (all->mixed) {
-		fprintf(table->out,
-			"%s for pairs; %s for independent runs. Holm: p of the %s, adjusted for %zu comparison%s.%s\n",
+		fprintf(table->out, "%s for pairs; %s for independent runs. Holm: %s, adjusted for %zu comparison%s.%s\n",
 			table->data->binary ? "exact: McNemar's test"
 								: "t-test and rank p: paired t-test and Wilcoxon signed-rank test",
 			table->data->binary ? "Fisher's" : "Welch's t-test and Mann-Whitney test",
-			table->data->binary ? "exact test" : "rank test", n, s, more);
+			table->data->binary ? "p of the exact test" : corrected_words(all), n, s, more);
 	} else if (table->data->binary) {
 		fprintf(table->out, "%s. Holm: p of this test, adjusted for %zu comparison%s.%s\n",
 			all->paired ? "McNemar: exact test of the pairs that differ" : "Fisher: exact test", n, s,
 			table->full && all->paired ? " r: rank-biserial correlation." : "");
 	} else if (all->paired) {
 		fprintf(table->out,
-			"t-test: p-value of the paired t-test. rank p: p-value of the Wilcoxon signed-rank test. Holm: rank p, "
+			"t-test: p-value of the paired t-test. rank p: p-value of the Wilcoxon signed-rank test. Holm: %s, "
 			"adjusted for %zu comparison%s. d_z: effect size (mean difference / its standard deviation).%s%s\n",
-			n, s, table->full ? " r: rank-biserial correlation." : "", more);
+			corrected_words(all), n, s, table->full ? " r: rank-biserial correlation." : "", more);
 	} else {
 		fprintf(table->out,
 			"Welch: p-value of Welch's t-test; Holm: the same, adjusted for %zu comparison%s. rank p: p-value of the "
@@ -278,9 +292,8 @@ static void print_least_p(const struct comparisons *all, FILE *out)
 	if (most == 1) {
 		fprintf(out, "Intervals and tests need more than one pair%s.\n",
 			all->data->request->sheet == NULL ? " (`replications: 10`)" : "");
-	} else if (most > 0 && all->n_tests > 0 && most < needed) {
-		const char *test = all->data->binary ? "McNemar's test" : "the rank test";
-		fprintf(out, "%zu pairs are too few for p < .05 in %s", most, test);
+	} else if (all->data->binary && most > 0 && all->n_tests > 0 && most < needed) {
+		fprintf(out, "%zu pairs are too few for p < .05 in McNemar's test", most);
 		if (all->n_tests == 1) {
 			fprintf(out, ". Use at least %zu pairs.\n", needed);
 		} else {

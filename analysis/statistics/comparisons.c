@@ -49,6 +49,11 @@ static void compare_pairs(struct comparison *comparison, const struct kpi_data *
 		comparison->shift = (struct interval){n, NAN, NAN, NAN};
 		comparison->rank_test.p = share_mcnemar_p(pairs.a_alone, pairs.b_alone);
 		comparison->t_test.p = comparison->normal_p = comparison->effect = NAN;
+	} else if (n > 1 && isnan(paired.t_p) && isfinite(paired.difference.low)) {
+		const struct two_groups two = groups_compare_means(&(struct observations){a, n}, &(struct observations){b, n});
+		comparison->unpaired_test = two.welch;
+		comparison->unpaired_difference = data->share ? difference_within_1(two.difference) : two.difference;
+		comparison->difference.low = comparison->difference.high = NAN;
 	} else if (data->request->bootstrap) {
 		for (size_t i = 0; i < n; i++) {
 			a[i] = b[i] - a[i];
@@ -99,7 +104,8 @@ static void compare(struct comparisons *all, const struct group *a, const struct
 		return;
 	}
 	struct comparison comparison = {a, b, 0, 0, NO_ESTIMATE, NO_ESTIMATE, NO_TEST, NO_TEST, NAN, NAN, NAN, NAN, NAN,
-		NAN, {NO_ESTIMATE, NAN}, SIZE_MAX, paired, is_constant(all->data, a) && is_constant(all->data, b)};
+		NAN, {NO_ESTIMATE, NAN}, SIZE_MAX, paired, is_constant(all->data, a) && is_constant(all->data, b),
+		.unpaired_test = NO_TEST};
 	if (a->cell->identical && b->cell->identical) {
 		compare_identical(&comparison);
 	} else if (paired) {
@@ -150,16 +156,42 @@ static void find_repeated(struct comparisons *all)
 	free(sorted);
 }
 
+/* Could the rank test give p < .05 after Holm's correction, if the groups did not overlap? */
+static bool can_rank(const struct comparisons *all, const struct comparison *comparison)
+{
+	if (comparison->paired == 1) {
+		return comparison->n >= comparisons_pairs_needed(all);
+	}
+	const size_t m = comparison->a->cell->estimate.n, n = comparison->b->cell->estimate.n;
+	if (all->data->binary) {
+		return share_fisher_p((struct tally){.k = 0, .n = m}, (struct tally){.k = n, .n = n}) * (double)all->n_tests <
+			.05;
+	}
+	return m >= RANKED_MIN && n >= RANKED_MIN && mann_whitney_least_p(m, n) * (double)all->n_tests < .05;
+}
+
+/* The p-value that the column `Holm` corrects. */
+static double main_p(const struct comparisons *all, const struct comparison *comparison)
+{
+	if (all->data->binary || (all->paired && comparison->can_rank)) {
+		return comparison->rank_test.p;
+	}
+	return isnan(comparison->t_test.p) ? comparison->unpaired_test.p : comparison->t_test.p;
+}
+
 static void adjust(struct comparisons *all)
 {
 	double *p = memory_zeroed(2 * all->n, sizeof(*p)), *of_ranks = p + all->n;
 	for (size_t i = 0; i < all->n; i++) {
 		const struct comparison *comparison = &all->list[i];
-		bool ranks = all->paired || all->data->binary;
 		of_ranks[i] = comparison->same != SIZE_MAX ? NAN : comparison->rank_test.p;
-		p[i] = comparison->same != SIZE_MAX || ranks ? of_ranks[i] : comparison->t_test.p;
-		all->n_tests += (!all->paired && !comparison->constant) || !isnan(p[i]);
+		all->n_tests += (!all->paired && !comparison->constant) || !isnan(of_ranks[i]);
 		all->n_constant += comparison->constant && comparison->n > 0;
+	}
+	for (size_t i = 0; i < all->n; i++) {
+		struct comparison *comparison = &all->list[i];
+		comparison->can_rank = can_rank(all, comparison);
+		p[i] = comparison->same != SIZE_MAX ? NAN : main_p(all, comparison);
 	}
 	holm_adjust(p, all->n);
 	holm_adjust(of_ranks, all->n);
@@ -314,14 +346,11 @@ static void drop_comparison(const struct kpi_data *data, struct comparison *comp
 	}
 	drop_test(&comparison->t_test, !has_survivors);
 	drop_test(&comparison->rank_test, !has_survivors);
+	comparison->unpaired_test = NO_TEST;
 	comparison->normal_p = comparison->effect = comparison->rank_effect = comparison->cohen_d = NAN;
 	comparison->tukey.p = comparison->tukey.difference.low = comparison->tukey.difference.high = NAN;
 	comparison->shift.low = comparison->shift.high = NAN;
-	/* The difference between shares of 0 or 1 keeps the interval that follows from theirs. */
-	if (has_survivors || isnan(comparison->a->cell->shown.high) || isnan(comparison->b->cell->shown.high) ||
-		comparison->difference.low == comparison->difference.high) {
-		comparison->difference.low = comparison->difference.high = NAN;
-	}
+	comparison->difference.low = comparison->difference.high = NAN;
 }
 
 /* Groups with survivors have no tests, and neither have constant groups among themselves. */

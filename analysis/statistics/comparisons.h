@@ -7,6 +7,10 @@
 #include "kpi_interval.h"
 #include "tests.h"
 
+/* Six pairs are the fewest that can give p < .05 in a rank test. Smaller independent groups can, but the Shapiro-Wilk test
+ * then rejects mostly because of rounding, and unequal spreads give the Mann-Whitney test too many false findings. */
+#define RANKED_MIN 6
+
 /* Group b compared with group a. Members that do not apply are NaN. */
 struct comparison {
 	const struct group *a, *b;
@@ -17,15 +21,19 @@ struct comparison {
 	struct test t_test;         /* paired, or Welch's */
 	struct test rank_test;      /* Wilcoxon signed-rank or Mann-Whitney; for binary KPIs McNemar or Fisher */
 	double normal_p;            /* Shapiro-Wilk, for the values of the t-test */
-	double holm_p;              /* after Holm's correction: of the rank test for pairs, otherwise of the t-test */
-	double rank_holm_p;         /* the same for the rank test */
-	double effect;              /* Cohen's d_z, or Hedges' g */
-	double rank_effect;         /* rank-biserial correlation, or Cliff's delta */
-	double cohen_d;             /* of independent groups */
-	struct tukey_pair tukey;    /* of independent groups, adjusted for all pairs of the part */
-	size_t same;                /* an identical comparison; SIZE_MAX: none */
-	double paired;              /* 1; 0: the groups are independent */
-	bool constant;              /* each group has one value in all replications, so there is no test */
+	double holm_p;      /* after Holm's correction: of the rank test for pairs with `can_rank`, else of the t-test */
+	double rank_holm_p; /* the same for the rank test */
+	double effect;      /* Cohen's d_z, or Hedges' g */
+	double rank_effect; /* rank-biserial correlation, or Cliff's delta */
+	double cohen_d;     /* of independent groups */
+	struct tukey_pair tukey; /* of independent groups, adjusted for all pairs of the part */
+	size_t same;             /* an identical comparison; SIZE_MAX: none */
+	double paired;           /* 1; 0: the groups are independent */
+	bool constant;           /* each group has one value in all replications, so there is no test */
+	bool can_rank;           /* there are enough values for the rank test, also after Holm's correction */
+	/* Pairs with one and the same difference have no t-test, so Welch's test of their groups stands in. Otherwise p is NaN. */
+	struct test unpaired_test;
+	struct interval unpaired_difference;
 };
 
 /* The tests whether any of a part's groups differ. */

@@ -263,6 +263,12 @@ static struct test mann_whitney(const struct observations *a, const struct obser
 						: (struct test){u, NAN, NAN, 1};
 }
 
+double mann_whitney_least_p(size_t m, size_t n)
+{
+	const double all = (double)m * (double)n;
+	return 2 * gsl_cdf_ugaussian_Q((all - 1) / 2 / sqrt(all * (double)(m + n + 1) / 12));
+}
+
 struct two_groups groups_compare_means(const struct observations *a, const struct observations *b)
 {
 	double m = (double)a->n, n = (double)b->n, level = level_of(a, 1),

@@ -39,6 +39,10 @@ struct two_groups groups_compare(const struct observations *a, const struct obse
 /* The same in linear time, without the members that need ranks. */
 struct two_groups groups_compare_means(const struct observations *a, const struct observations *b);
 
+/* The p-value of the Mann-Whitney test for groups of m and n values that do not overlap. It is that of the normal approximation,
+ * which ties require and which is the larger one. */
+double mann_whitney_least_p(size_t m, size_t n);
+
 /* Does any of the groups differ? */
 struct test groups_anova(const struct observations *groups, size_t n);          /* F; equal variances, normal errors */
 struct test groups_welch_anova(const struct observations *groups, size_t n);    /* F; Welch, Biometrika 38, 1951 */
