@@ -46,7 +46,8 @@ def seconds(group: Group) -> str:
     if group["mean"] == 0:
         return "no outage"
     count = f" (n={group['n']})" if group["n"] < N_RUNS else ""
-    return f"{group['mean']:.2f} ±{group['high'] - group['mean']:.2f}{count}"
+    half = 0 if group["high"] is None else group["high"] - group["mean"]
+    return f"{group['mean']:.2f} ±{half:.2f}{count}"
 
 
 def marked(text: str, group: Group) -> str:

@@ -75,7 +75,7 @@ const struct pivot_cell *layout_cell(const struct layout *layout, const struct p
 	return row == SIZE_MAX ? &empty : &pivot->cells[pivot->of_row[row]];
 }
 
-bool cell_omits_interval(const struct pivot_cell *cell)
+bool cell_is_extreme_share(const struct pivot_cell *cell)
 {
 	return cell->kind == INTERVAL_LOGIT && cell->shown.n > 1 && (cell->shown.mean <= 0 || cell->shown.mean >= 1);
 }
@@ -97,9 +97,6 @@ struct estimate estimate_of(const struct pivot_cell *cell, double scale)
 		return estimate;
 	}
 	estimate.y = (struct interval){y->n > 0 ? y->n : 1, y->mean * scale, y->low * scale, y->high * scale};
-	if (y->n < 2 || cell_omits_interval(cell)) {
-		estimate.y.low = estimate.y.high = NAN;
-	}
 	for (; y->n <= FEW_RUNS && estimate.n_runs < y->n; estimate.n_runs++) {
 		estimate.runs[estimate.n_runs] = cell->values[estimate.n_runs] * scale;
 	}

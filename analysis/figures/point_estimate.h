@@ -47,8 +47,8 @@ void kpis_share_settings(struct shown_kpi *a, struct shown_kpi *b);
 /* A place without runs has an empty cell. O(log cells). */
 const struct pivot_cell *layout_cell(
 	const struct layout *layout, const struct pivot *pivot, const size_t place[AXIS_N]);
-/* Is it a share of items that is 0 in all runs, or 1 in all? Its interval would fill the panel, and is not drawn. */
-bool cell_omits_interval(const struct pivot_cell *cell);
+/* Is it a share of items that is 0 in all runs, or 1 in all? It has no interval. */
+bool cell_is_extreme_share(const struct pivot_cell *cell);
 /* Is it a throughput that short runs can lower by more than a quarter? It gets the mark of a lower bound. */
 bool cell_is_far_too_low(const struct pivot_cell *cell);
 struct estimate estimate_of(const struct pivot_cell *cell, double scale);

@@ -81,13 +81,15 @@ void cell_estimate(struct pivot_cell *cell, const struct column *column)
 	const double mean = cell->estimate.mean;
 	cell->kind = kind_of(cell, column);
 	cell->unbounded = mean == 0 && column != NULL && column->unit != NULL && strcmp(column->unit, "probability") == 0;
-	cell->estimate = cell->shown = cell_interval(cell, .95);
-	const bool counts_runs = cell->unbounded || (cell->kind != INTERVAL_T && (mean <= 0 || mean >= 1));
-	if (!are_constant(cell->values, cell->estimate.n)) {
-		cell->skewed = cell->kind == INTERVAL_T && are_skewed(cell->values, cell->estimate.n);
-	} else if (!counts_runs) {
-		cell->shown.low = cell->shown.high = NAN;
+	cell->estimate = cell_interval(cell, .95);
+	const size_t n = cell->estimate.n;
+	const bool is_constant = are_constant(cell->values, n);
+	cell->skewed = !is_constant && cell->kind == INTERVAL_T && are_skewed(cell->values, n);
+	/* Equal values have no spread from which to estimate an interval, unless each run is one trial. */
+	if (!cell->unbounded && (n < 2 || (is_constant && cell->kind != INTERVAL_WILSON))) {
+		cell->estimate.low = cell->estimate.high = NAN;
 	}
+	cell->shown = cell->estimate;
 }
 
 struct pivot_cell cell_of_values(const struct column *column, double *values, size_t n)

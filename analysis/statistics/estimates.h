@@ -21,14 +21,12 @@ bool stats_are_tied(double a, double b);
 /* The mean of n >= 1 values with its 95 % interval by Student's t with n - 1 degrees of freedom. */
 struct interval stats_t_interval(const double *values, size_t n);
 
-/* The mean of n >= 1 shares in [0, 1], one for each run, with an interval in [0, 1]: Student's t over runs on the logit
- * scale (Korn, Graubard, Survey Methodology 24, 1998). If all shares are 0 (or all 1), the interval is one-sided with the
- * length 1 - (1 - level)^(1/n), which is exact for the number of runs with another share (Clopper, Pearson, Biometrika 26,
- * 1934). The items of a run are not independent, and do not count as observations. */
-struct interval stats_share_interval(const double *values, size_t n, double level);
-
-/* The last two intervals around another estimate of the mean. */
+/* The same around another estimate of the mean. */
 struct interval stats_t_around(double mean, const double *values, size_t n, double level);
+
+/* The same for n >= 1 shares in [0, 1], one for each run, with an interval in [0, 1]: Student's t over runs on the logit
+ * scale (Korn, Graubard, Survey Methodology 24, 1998). The items of a run are not independent, and do not count as
+ * observations. */
 struct interval stats_share_around(double mean, const double *values, size_t n, double level);
 
 /* The p-quantile of n ascending values, p in (0, 1), with an interval between two of the values, for any distribution. An

@@ -50,11 +50,6 @@ struct interval stats_t_interval(const double *values, size_t n)
 	return stats_t_around(gsl_stats_mean(values, 1, n), values, n, 0.95);
 }
 
-struct interval stats_share_interval(const double *values, size_t n, double level)
-{
-	return stats_share_around(gsl_stats_mean(values, 1, n), values, n, level);
-}
-
 struct interval stats_share_around(double mean, const double *values, size_t n, double level)
 {
 	struct interval interval = {n, mean, NAN, NAN};
@@ -62,9 +57,7 @@ struct interval stats_share_around(double mean, const double *values, size_t n, 
 		return interval;
 	}
 	if (mean <= 0 || mean >= 1) {
-		double reach = 1 - pow(1 - level, 1 / (double)n);
-		interval.low = mean <= 0 ? 0 : 1 - reach;
-		interval.high = mean <= 0 ? reach : 1;
+		interval.low = interval.high = mean; /* all shares are equal */
 	} else {
 		double logit = log(mean / (1 - mean));
 		double half = half_width(values, n, level) / (mean * (1 - mean));

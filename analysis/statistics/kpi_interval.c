@@ -12,7 +12,7 @@ static const double *ascending(const struct kpi_data *data, const struct pivot_c
 struct interval kpi_interval(const struct kpi_data *data, const struct group *group, double level)
 {
 	const struct pivot_cell *cell = group->cell;
-	if (data->request->format != COMPARE_JSON && isnan(cell->shown.low)) {
+	if (isnan(cell->shown.low)) {
 		return cell->shown;
 	}
 	struct interval interval = cell_interval(cell, level);
@@ -32,14 +32,15 @@ struct spread kpi_spread(const struct kpi_data *data, const struct pivot_cell *c
 	struct spread spread = {.sd = n < 2 ? (double)NAN : stats_sd(values, n), .n_ones = tally_of(values, n).k};
 	for (size_t i = 0; i < 3 && n > 0; i++) {
 		spread.quartiles[i] = stats_quantile_interval(values, n, .25 * (double)(i + 1), .95);
-		if (cell->constant && !json) {
+		if (cell->constant) {
 			spread.quartiles[i].low = spread.quartiles[i].high = NAN;
 		}
 	}
 	if (n > 0 && data->binary) {
 		spread.exact = share_clopper_pearson(tally_of(values, n), .95);
 	} else if (n > 0 && json) {
-		spread.bca = n <= RESAMPLED_MAX ? stats_bca(values, n, .95, data->seed).interval : NO_ESTIMATE;
+		spread.bca = n <= RESAMPLED_MAX && !cell->constant ? stats_bca(values, n, .95, data->seed).interval
+														   : NO_ESTIMATE;
 		spread.normal = group_shapiro_wilk(&(struct observations){values, n});
 	}
 	return spread;

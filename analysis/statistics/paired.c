@@ -135,15 +135,7 @@ struct interval paired_difference(const double *a, const double *b, size_t n, en
 	struct interval difference = stats_t_around(mean_of(differences, n, false), differences, n, .95);
 	free(differences);
 	difference.mean = fabs(difference.mean) <= dust ? 0 : difference.mean;
-	if (kind == INTERVAL_T || n < 2) {
-		return difference;
-	}
-	const struct interval x = stats_share_interval(a, n, .95), y = stats_share_interval(b, n, .95);
-	if ((x.mean == 0 || x.mean == 1) && (y.mean == 0 || y.mean == 1)) { /* no spread: Newcombe's method */
-		difference.low = difference.mean - hypot(y.mean - y.low, x.high - x.mean);
-		difference.high = difference.mean + hypot(y.high - y.mean, x.mean - x.low);
-	}
-	return difference_within_1(difference);
+	return kind == INTERVAL_T ? difference : difference_within_1(difference);
 }
 
 struct paired paired_compare(const double *a, const double *b, size_t n)

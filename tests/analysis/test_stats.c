@@ -21,22 +21,27 @@ TEST(test_t_interval)
 	assert_near(interval.low, 7, 0);
 }
 
+static struct interval share_interval(const double *shares, size_t n, double level)
+{
+	return stats_share_around(gsl_stats_mean(shares, 1, n), shares, n, level);
+}
+
 /* Shares over runs. The expected ends are 1 / (1 + exp(-+h - logit)), h = t * sd / sqrt(n) / (m (1 - m)). */
 TEST(test_share_interval)
 {
 	const double shares[] = {.80, .81, .82, .83};
-	struct interval interval = stats_share_interval(shares, 4, .95);
+	struct interval interval = share_interval(shares, 4, .95);
 	assert_near(interval.mean, .815, 1e-12);
 	assert_interval(1e-8, interval, 0.7935708461, 0.8346680777);
 	/* Student's t would go down to -.0071. */
 	const double rare[] = {0, 0, 0, .02, 0};
-	assert_interval(1e-9, stats_share_interval(rare, 5, .95), 0.000247204255, 0.061234359091);
-	/* None of five runs, and all of them: 1 - .05^(1/5), however many items a run has. */
+	assert_interval(1e-9, share_interval(rare, 5, .95), 0.000247204255, 0.061234359091);
+	/* None of five runs, and all of them: there is no spread. */
 	const double none[] = {0, 0, 0, 0, 0};
-	assert_interval(1e-9, stats_share_interval(none, 5, .95), 0, 0.4507197283);
+	assert_interval(1e-9, share_interval(none, 5, .95), 0, 0);
 	const double all[] = {1, 1, 1, 1, 1};
-	assert_interval(1e-9, stats_share_interval(all, 5, .95), 1 - 0.4507197283, 1);
-	interval = stats_share_interval(shares, 1, .95);
+	assert_interval(1e-9, share_interval(all, 5, .95), 1, 1);
+	interval = share_interval(shares, 1, .95);
 	assert_true(isnan(interval.low) && isnan(interval.high));
 }
 

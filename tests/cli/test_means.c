@@ -115,7 +115,7 @@ TEST(a_report_names_the_overload_once_for_all_panels)
 		"$SYNOD plot once.h5 -o once.svg >said && sed 's/<[^>]*>//g' once.svg | tr -s '\\n\\t' ' ' | grep -o 'some runs were overloaded' | tr '\\n' '|' | sed 's/.*/<&>/'",
 		0, "<some runs were overloaded|>");
 	expect("grep -c 'Of 6 runs, 2 were overloaded' said", 0, "1\n");
-	expect("$SYNOD report once.h5 -o once.html && grep -c 'because further runs could differ' once.html", 0, NULL);
+	expect("$SYNOD report once.h5 -o once.html && grep -c '% unanswered</span>' once.html", 0, "1\n");
 }
 
 TEST(notes_count_only_the_runs_of_the_points_that_they_name)

@@ -20,11 +20,6 @@ class Cell:
     wilson: bool = False
     n_settings: int = 0
 
-    @property
-    def shown(self) -> tuple[float, float]:
-        """People see no interval of zero width."""
-        return NO_INTERVAL if is_constant(np.array(self.interval), 1e-10) else self.interval
-
 
 def is_constant(values: np.ndarray, share: float = 1e-12) -> bool:
     return bool(np.ptp(values) <= share * np.abs(values).max())
@@ -57,20 +52,23 @@ def with_values(runs: pd.DataFrame, kpi: str) -> pd.DataFrame:
         hidden=leaves_many(planned.groupby(runs.point).transform("sum")) & of_answers)
 
 
+def wilson_interval(m: float, n: int) -> tuple[float, float]:
+    z = ndtri(.975)
+    middle, half = m + z * z / (2 * n), z * np.sqrt(m * (1 - m) / n + z * z / (4 * n * n))
+    return (middle - half) / (1 + z * z / n), (middle + half) / (1 + z * z / n)
+
+
 def interval(m: float, values: np.ndarray, share: bool, wilson: bool) -> tuple[float, float]:
-    n, z = len(values), ndtri(.975)
-    if wilson:
-        middle, half = m + z * z / (2 * n), z * np.sqrt(m * (1 - m) / n + z * z / (4 * n * n))
-        return (middle - half) / (1 + z * z / n), (middle + half) / (1 + z * z / n)
-    if n < 2:
+    n = len(values)
+    if n < 2 or (is_constant(values) and not wilson):
         return NO_INTERVAL
+    if wilson:
+        return wilson_interval(m, n)
     t = stdtrit(n - 1, .975)
     t -= (stdtr(n - 1, t) - .975) / student_t.pdf(t, n - 1)  # SciPy's quantile alone has only nine correct digits
     h = t * values.std(ddof=1) / np.sqrt(n)
     if not share:
         return m - h, m + h
-    if m in (0, 1):
-        return (0, 1 - .05 ** (1 / n)) if m == 0 else (.05 ** (1 / n), 1)
     return expit(logit(m) - h / (m * (1 - m))), expit(logit(m) + h / (m * (1 - m)))
 
 
@@ -109,7 +107,8 @@ def cells(runs: pd.DataFrame, keys: list[str], averaged: str | None, kpi: str, s
 def plain(values: pd.Series) -> Cell:
     """Observations that are no runs, such as differences and limits."""
     known = values.dropna()
-    return Cell({}, known.mean(), tuple(known), interval(known.mean(), known.to_numpy(), False, False))
+    ends = interval(known.mean(), known.to_numpy(), False, False)
+    return Cell({}, known.mean(), tuple(known), NO_INTERVAL if is_constant(np.array(ends), 1e-10) else ends)
 
 
 def newcombe(first: np.ndarray, second: np.ndarray) -> tuple[float, float]:
@@ -117,19 +116,16 @@ def newcombe(first: np.ndarray, second: np.ndarray) -> tuple[float, float]:
     y, x = first.mean(), second.mean()
     excess, spread = (first * second).mean() - x * y, first.std() * second.std()
     r = excess / spread if spread else 0
-    a, b = abs(interval(y, first, True, True) - y), abs(interval(x, second, True, True) - x)[::-1]
+    a, b = abs(wilson_interval(y, len(first)) - y), abs(wilson_interval(x, len(second)) - x)[::-1]
     below, above = np.sqrt(a * a - 2 * r * a * b + b * b)
     return y - x - below, y - x + above
 
 
 def difference(pairs: pd.DataFrame, kpi: str, share: bool) -> Cell:
     """The first column minus the second."""
-    cell, (y, x) = plain(pairs[0] - pairs[1]), pairs.dropna().mean()
+    cell = plain(pairs[0] - pairs[1])
     if kpi in SHARES_OF_RUNS and cell.observations:
         cell.interval, cell.wilson = newcombe(*pairs.dropna().to_numpy().T), True
-    elif share and len(cell.observations) > 1 and {x, y} <= {0, 1}:
-        width = 1 - .05 ** (1 / len(cell.observations))
-        cell.interval = (y - x - width * np.hypot(y, 1 - x), y - x + width * np.hypot(1 - y, x))
     if share:
         cell.interval = tuple(np.clip(cell.interval, -1, 1))
     return cell

@@ -24,7 +24,6 @@ import re
 import sys
 import tempfile
 from collections import Counter
-from dataclasses import replace
 from pathlib import Path
 from typing import Iterator
 
@@ -76,7 +75,7 @@ def agree_rounded(output: str, texts: list[str], wanted: list[float]) -> None:
 
 def agree_in_words(output: str, text: str, cell: Cell, scale: float) -> None:
     """A mean with its half-width, or with both ends, and the number of its runs if some have no value."""
-    low, high = cell.shown
+    low, high = cell.interval
     wanted = [cell.mean, (high - low) / 2] if "±" in text else [cell.mean, low, high]
     some = r"n=(\d+)|(\d+)\sof\s\d+"
     agree_rounded(output, re.findall(NUMBER, re.sub(some, "", text)), [scale * it for it in wanted])
@@ -140,7 +139,7 @@ class Outputs:
                 assert rows, f"run: no row for {key}"
                 for table, row in rows if has_kpi else ():
                     if heading := re.search(rf"{self.kpi.removesuffix('_s')}(?:_s| (ms|%))?\n", table):
-                        self.summary_cell("run", row.split("  ")[-1], cell, scale_of(f"({heading[1]})"))
+                        agree_in_words("run", row.split("  ")[-1], cell, scale_of(f"({heading[1]})"))
                 agree_in_counts("run", " ".join(row for _, row in rows), cell.counts)
 
     def exported(self) -> None:
@@ -156,11 +155,6 @@ class Outputs:
             assert row["runs"] == cell.counts["runs"], row
             assert all(word in row["caveats"] for word in ("unsafe", "stalled") if cell.counts[word]), row
 
-    def summary_cell(self, output: str, text: str, cell: Cell, scale: float) -> None:
-        may_omit = output != "--latex" or len(cell.observations) < 2
-        bare = may_omit and self.kpi in SHARES and cell.mean in (0, 1) and "[" not in text
-        agree_in_words(output, text, replace(cell, interval=means.NO_INTERVAL) if bare else cell, scale)
-
     def paper(self) -> None:
         """The rows follow the points. A formula holds a mean or its interval."""
         if self.sweep.other == DELAY or self.sweep.shards:
@@ -172,7 +166,7 @@ class Outputs:
         for point, row in zip(points, re.findall(r".* \\\\$", body, re.MULTILINE), strict=True):
             numbers = " ".join(re.findall(r"\$(.*?)\$", row)).replace("\\pm", "±")
             numbers = re.sub(r" \\times 10\^\{(.*?)\}", r"e\1", numbers)
-            self.summary_cell("--latex", numbers, self.point(*point), scale_of(re.sub(r"[{}\\]", "", head)))
+            agree_in_words("--latex", numbers, self.point(*point), scale_of(re.sub(r"[{}\\]", "", head)))
 
     def rows_of(self, point: tuple) -> Iterator[tuple[str, str]]:
         """The tables of the terminal with their row for a point. A row may stand for several points."""
@@ -200,7 +194,7 @@ class Outputs:
                 if rows := re.findall(rf"^{protocol}  +(.*)", table, re.M):
                     cell = self.point(protocol, count, other)
                     numbers = re.findall(NUMBER, re.sub(r"\d+ [a-z].*", "", rows[0]))
-                    agree_rounded("stats", numbers, [len(cell.observations), cell.mean, *cell.shown])
+                    agree_rounded("stats", numbers, [len(cell.observations), cell.mean, *cell.interval])
         if text and not as_json:
             self.caption("stats", re.sub(r"\([^()]*\)", "", text), self.runs)
 
@@ -244,7 +238,7 @@ class Outputs:
             agree_rounded("--words", [found[1]], [sign * size])
             if "too few for a test" in sentence and self.kpi not in SHARES:
                 agree_rounded("few pairs", re.findall(NUMBER, "".join(re.findall(r"CI ([^)]*)", sentence))),
-                              [it * SCALES.get(found[2], 1) for it in means.plain(pd.Series(by)).shown])
+                              [it * SCALES.get(found[2], 1) for it in means.plain(pd.Series(by)).interval])
 
     def variant(self, name: str) -> tuple[Program, dict]:
         """A folder, and a scenario with one point of the sweep."""
@@ -274,7 +268,7 @@ class Outputs:
             numbers = " ".join(part for name, part in rows if name == kpi)  # a wide table has two parts
             arms = table.pivot(index="replication", columns="point", values=kpi)
             difference = means.difference(arms, kpi, units[kpi] == "share")
-            agree_rounded("effect", re.findall(NUMBER, numbers), [*arms.mean(), difference.mean, *difference.shown])
+            agree_rounded("effect", re.findall(NUMBER, numbers), [*arms.mean(), difference.mean, *difference.interval])
 
     def search(self) -> None:
         """The limit of a replication is the largest delay at which its run meets the condition."""
@@ -296,7 +290,7 @@ class Outputs:
         if of_run[0]["status"] == "found":
             found = re.findall(rf"({NUMBER}) (ms|µs|s)\b", text.splitlines()[0].partition(" was ")[2])
             agree_rounded("limits in --words", [f"{it}e-{np.log10(SCALES.get(unit, 1)):.0f}" for it, unit in found],
-                          [cell.mean, *np.maximum(cell.shown, 0)])
+                          [cell.mean, *np.maximum(cell.interval, 0)])
 
     def ranking(self) -> None:
         """Each row is a point of ranking.h5. Incomplete latencies come first, and the others in descending order."""
@@ -313,7 +307,7 @@ class Outputs:
         for name, *numbers in [re.split("  +", row) for row in text.split("\n\n")[1].splitlines()[1:]]:
             own = runs[runs.point == (0 if name == "none" else written.index(long_names.get(name, name)))]
             cell = cells[own.attacks.iloc[0], ]
-            agree_rounded("rankings", [it for it in numbers[:3] if it != "-"], [cell.mean, *cell.shown])
+            agree_rounded("rankings", [it for it in numbers[:3] if it != "-"], [cell.mean, *cell.interval])
             agree("counts in rankings", numbers[3:] or [0],
                   [((own.verdict != "completed") | (own.unfinished_cause == "halted")).sum()])
             harm = np.inf if own.unfinished.any() or own.value.isna().any() else round(cell.mean, 9)
@@ -334,6 +328,7 @@ class Outputs:
         if self.kpi not in HEADINGS or self.sweep.other == DELAY:
             return
         self.synod("report", "r.h5", "-o", "r.html")
+        shown = self.cells(self.runs.assign(value=self.runs.value.mask(self.runs.hidden)), self.keys)
         for table in re.findall("<table.*?</table>", self.synod.read("r.html"), re.S):
             head, *rows = [[html.unescape(re.sub("<.*?>", "", it))
                             for it in re.findall(r"<t[dh]\b.*?</t[dh]>", row, re.S)]
@@ -343,8 +338,9 @@ class Outputs:
                     if heading == "runs":
                         agree_in_counts("report", row[i], self.point(*row[:3]).counts)
                     else:
-                        agree_in_words("report", row[i].partition("↓")[0], self.point(*row[:3]), scale_of(heading))
-                        self.extreme_runs(row[i], (row[0], int(row[1]), row[2]), self.point(*row[:3]))
+                        key = row[0], int(row[1]), row[2]
+                        agree_in_words("report", row[i].partition("↓")[0], shown[key], scale_of(heading))
+                        self.extreme_runs(row[i], key, shown[key])
 
     def figure(self, kind: str, *options: str,
                synod: Program | None = None) -> tuple[str, list[tuple[str, list[list[float]]]]]:
@@ -363,10 +359,8 @@ class Outputs:
 
     def drawn(self, kind: str, row: list[float], cell: Cell, scale: float) -> None:
         """A row of data, by the rules of docs/topics/figures.md."""
-        n, ends = len(cell.observations), cell.shown
-        if n < 2 or (self.kpi in SHARES and not cell.wilson and cell.mean in (0, 1)):
-            ends = means.NO_INTERVAL
-        agree(kind, row[1:5], [scale * it for it in (cell.mean, *ends)] + [max(n, cell.n_settings > 0)])
+        n = max(len(cell.observations), cell.n_settings > 0)
+        agree(kind, row[1:5], [scale * it for it in (cell.mean, *cell.interval)] + [n])
         agree("counts in data files", row[-4:-1], [cell.counts[it] for it in ("unsafe", "stalled", "many open")])
 
     def caption(self, kind: str, caption: str, runs: pd.DataFrame) -> None:
@@ -517,9 +511,7 @@ def law_of_table(sweep: Sweep, rng: random.Random, folder: Path, number: int) ->
                 agree_in_counts("verdicts", row[i], cell.counts | {"overloaded": 0}
                                 if "..." in row[i] and "overloaded" not in row[i] else cell.counts)
             elif row[i] != "-" or cell.mean != 0:  # the CSV has 0 for a count that does not apply
-                bare = unit == " %" and cell.mean in (0, 1)
-                agree_in_words("cells", row[i], replace(cell, interval=means.NO_INTERVAL) if bare else cell,
-                               {" ms": 1e3, " %": 100, "/h": 3600}.get(unit, 1))
+                agree_in_words("cells", row[i], cell, {" ms": 1e3, " %": 100, "/h": 3600}.get(unit, 1))
     stated = [it for it in ["bytes_per_item"] * has_claim + [sweep.kpi] if it in runs and runs[it].notna().any()]
     assert shown and shown[:len(stated)] == stated[:len(shown)], f"{stated} are not first:\n{table}"
     for names in re.findall(r"^([a-z\d_, ]+): (?:The value|Means)", rest.partition("\n\n")[0], re.M):
