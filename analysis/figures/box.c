@@ -52,7 +52,7 @@ static const struct pivot_cell *box_cell(const struct shown_kpi *kpi, size_t pan
 static size_t box_values(const struct shown_kpi *kpi, size_t panel, size_t colour, size_t x, double *out)
 {
 	const struct pivot_cell *cell = box_cell(kpi, panel, colour, x);
-	const size_t n = isfinite(cell->shown.mean) ? cell->shown.n : 0;
+	const size_t n = isfinite(cell->estimate.mean) ? cell->estimate.n : 0;
 	for (size_t i = 0; i < n; i++) {
 		out[i] = cell->values[i] * kpi->quantity.scale;
 	}

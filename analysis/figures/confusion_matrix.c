@@ -119,7 +119,7 @@ static void draw_matrix(const struct matrices *all, struct plot *plot, size_t gr
 		script_name_place(plot, 'y', n - 1 - truth, all->names.names[truth]);
 		fprintf(plot->script, " %zu%s", n - 1 - truth, truth + 1 < n ? ", " : ")\n");
 		for (size_t c = 0; c < n; c++) {
-			const double mean = layout_cell(&all->layout, &all->cells[truth][c]->pivot, place)->shown.mean;
+			const double mean = layout_cell(&all->layout, &all->cells[truth][c]->pivot, place)->estimate.mean;
 			fprintf(plot->data, "%zu %zu %.10g\n", c, n - 1 - truth, isnan(mean) ? -1 : 100 * mean);
 		}
 	}

@@ -26,7 +26,7 @@ void layout_show(struct layout *layout, struct shown_kpi *kpi)
 	for (size_t i = 0; i < kpi->pivot.n; i++) {
 		const struct pivot_cell *cell = &kpi->pivot.cells[i];
 		replications_add(
-			&layout->replications, cell->worst == WORST_UNBOUNDED ? cell->shown.n : estimate_of(cell, 1).y.n);
+			&layout->replications, cell->worst == WORST_UNBOUNDED ? cell->estimate.n : estimate_of(cell, 1).y.n);
 		layout->replications.uneven |= cell->uneven;
 	}
 }
@@ -70,14 +70,15 @@ void kpis_share_settings(struct shown_kpi *a, struct shown_kpi *b)
 
 const struct pivot_cell *layout_cell(const struct layout *layout, const struct pivot *pivot, const size_t place[AXIS_N])
 {
-	static const struct pivot_cell empty = {.shown = {0, NAN, NAN, NAN}};
+	static const struct pivot_cell empty = {.estimate = {0, NAN, NAN, NAN}};
 	const size_t row = layout_row(layout, place);
 	return row == SIZE_MAX ? &empty : &pivot->cells[pivot->of_row[row]];
 }
 
 bool cell_is_extreme_share(const struct pivot_cell *cell)
 {
-	return cell->kind == INTERVAL_LOGIT && cell->shown.n > 1 && (cell->shown.mean <= 0 || cell->shown.mean >= 1);
+	return cell->kind == INTERVAL_LOGIT && cell->estimate.n > 1 &&
+		(cell->estimate.mean <= 0 || cell->estimate.mean >= 1);
 }
 
 bool cell_is_far_too_low(const struct pivot_cell *cell)
@@ -87,7 +88,7 @@ bool cell_is_far_too_low(const struct pivot_cell *cell)
 
 struct estimate estimate_of(const struct pivot_cell *cell, double scale)
 {
-	const struct interval *y = &cell->shown;
+	const struct interval *y = &cell->estimate;
 	const struct run_counts *counts = &cell->counts;
 	struct estimate estimate = {.y = NO_ESTIMATE,
 		.troubles = {counts->n_ended[VERDICT_UNSAFE], counts->n_ended[VERDICT_STALLED], counts->n_overloaded,

@@ -20,8 +20,8 @@ static bool moves_points(const struct frame *frame, uint64_t placed, size_t key,
 	open_pivot(&parts, frame, placed | UINT64_C(1) << key, kpi);
 	bool moves = false;
 	for (const struct pivot_cell *part = parts.cells; part < parts.cells + parts.n; part++) {
-		const struct interval whole = points.cells[points.of_row[part->row]].shown;
-		const double mean = part->shown.mean;
+		const struct interval whole = points.cells[points.of_row[part->row]].estimate;
+		const double mean = part->estimate.mean;
 		const bool is_inside = mean >= whole.low && mean <= whole.high;
 		moves |= isinf(whole.mean) ? isfinite(mean)
 								   : !is_inside && fabs(mean - whole.mean) > CHANGE_MIN * fabs(whole.mean);

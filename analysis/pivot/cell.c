@@ -89,7 +89,6 @@ void cell_estimate(struct pivot_cell *cell, const struct column *column)
 	if (!cell->unbounded && (n < 2 || (is_constant && cell->kind != INTERVAL_WILSON))) {
 		cell->estimate.low = cell->estimate.high = NAN;
 	}
-	cell->shown = cell->estimate;
 }
 
 struct pivot_cell cell_of_values(const struct column *column, double *values, size_t n)
@@ -126,7 +125,7 @@ struct interval cell_difference(const struct pivot_cell *a, const struct pivot_c
 	const size_t n = cell_pairs(a, b, of_a, of_b, NULL);
 	const enum interval_kind kind = a->kind == b->kind ? a->kind : INTERVAL_LOGIT;
 	struct interval difference = n > 0 ? paired_difference(of_a, of_b, n, kind) : NO_ESTIMATE;
-	const bool has_no_spread = a->constant && b->constant && (isnan(a->shown.high) || isnan(b->shown.high));
+	const bool has_no_spread = a->constant && b->constant && (isnan(a->estimate.high) || isnan(b->estimate.high));
 	if (has_no_spread || (a->identical && b->identical) ||
 		are_constant((double[]){difference.low, difference.high}, 2)) {
 		difference.low = difference.high = NAN;

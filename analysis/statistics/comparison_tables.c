@@ -381,7 +381,7 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 	}
 	bool has_interval = false;
 	for (size_t i = 0; i < grouping->n; i++) {
-		has_interval |= !isnan(grouping->groups[i].cell->shown.low);
+		has_interval |= !isnan(grouping->groups[i].cell->estimate.low);
 	}
 	listed = listed && (comparisons->n == 0 || comparisons->n_constant < comparisons->n);
 	if (has_interval) {

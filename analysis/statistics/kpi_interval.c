@@ -12,8 +12,8 @@ static const double *ascending(const struct kpi_data *data, const struct pivot_c
 struct interval kpi_interval(const struct kpi_data *data, const struct group *group, double level)
 {
 	const struct pivot_cell *cell = group->cell;
-	if (isnan(cell->shown.low)) {
-		return cell->shown;
+	if (isnan(cell->estimate.low)) {
+		return cell->estimate;
 	}
 	struct interval interval = cell_interval(cell, level);
 	if (data->request->bootstrap && !data->binary && !isnan(interval.high)) {

@@ -109,10 +109,10 @@ static double harm_of(const struct crossing *crossing, size_t entry)
 {
 	const struct pivot *pivot = &crossing->summary->cells->pivot;
 	const struct pivot_cell *cell = summary_cell(crossing->summary, crossing->from->points[entry]);
-	if (cell->shown.n == 0 || cell->worst == WORST_UNBOUNDED || pivot->meaning.neither_is_better) {
+	if (cell->estimate.n == 0 || cell->worst == WORST_UNBOUNDED || pivot->meaning.neither_is_better) {
 		return NAN;
 	}
-	return pivot->column->more_is_better ? -cell->shown.mean : cell->shown.mean;
+	return pivot->column->more_is_better ? -cell->estimate.mean : cell->estimate.mean;
 }
 
 /* The cells must have the column's KPI. */
