@@ -45,5 +45,5 @@ const struct message_format hotstuff_messages[] = {BLOCK_FORMAT(proposal), {phas
 	{chained_fetch_fields}, BLOCK_FORMAT(chained_block_fields), {phase_certificate}, {phase_certificate},
 	{phase_certificate}, {NULL}};
 
-static const struct timer_kind timers[] = {{"view timeout", "protocol.view_timeout protocol.retransmit"}, {NULL, NULL}};
+static const struct timer_kind timers[] = {CHAINED_VIEW_TIMER, {NULL, NULL}};
 const struct protocol_words chained_words = {.view = "view", .timers = timers};

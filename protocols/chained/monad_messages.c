@@ -24,7 +24,7 @@ const struct message_format monad_messages[] = {{proposal}, {chained_vote_fields
 	{certificate, MESSAGE_BODY(struct monad_shown)}, {chained_vote_fields}, {NULL}};
 
 static const struct timer_kind timers[] = {
-	[CHAINED_TIMER_VIEW] = {"view timeout", "protocol.view_timeout protocol.retransmit"},
+	[CHAINED_TIMER_VIEW] = CHAINED_VIEW_TIMER,
 	[CHAINED_TIMER_FIRST] = {"first view", NULL}, /* expires at once */
 	[CHAINED_TIMER_PACE] = {"vote pace", "protocol.vote_pace"},
 	{NULL, NULL},

@@ -91,7 +91,8 @@ void chained_enter(struct node *node, uint64_t view, const struct timeout_certif
  * repeats only that it has given up the view. */
 static void set_timer(struct node *node)
 {
-	const struct chained *chained = chained_of(node);
+	struct chained *chained = chained_of(node);
+	chained->pause_from = node_now(node);
 	sim_time at = chained->give_up_at;
 	if (chained->may_miss || chained_has_given_up(node)) {
 		sim_time pause_ns = chained->n_repeats < QUICK_REPEATS ? chained->repeat_ns
@@ -113,6 +114,7 @@ static __attribute__((noinline)) void start_timer(struct node *node)
 		sim_time timeout_ns = backoff_timeout_ns(
 			settings->view_timeout_ns, settings->timeout_growth, chained->n_failed, settings->base_ns);
 		timeout_ns = sim_time_add(timeout_ns, settings->vote_pace_ns);
+		chained->timeout_from = node_now(node);
 		chained->give_up_at = chained_has_given_up(node) ? SIM_NEVER : sim_time_add(node_now(node), timeout_ns);
 		set_timer(node);
 	}
@@ -369,17 +371,9 @@ static void repeat(struct node *node)
 	}
 }
 
-void chained_timer(struct node *node, unsigned which)
+static void on_view_timer(struct node *node)
 {
 	struct chained *chained = chained_of(node);
-	if (which == CHAINED_TIMER_FIRST) {
-		first_view(node);
-		return;
-	}
-	if (which == CHAINED_TIMER_PACE) {
-		chained->rules->apply(node);
-		return;
-	}
 	if (cannot_propose(node) && !chained_has_given_up(node)) {
 		node_log(node, "leads this view and lacks earlier blocks -> let the next leader propose");
 		chained->give_up_at = node_now(node);
@@ -403,6 +397,32 @@ void chained_timer(struct node *node, unsigned which)
 	chained->rules->apply(node);
 }
 
+/* A view that the node leaves on another's word has waited for neither key. */
+static void book_expiry(struct node *node)
+{
+	static const struct timer_kind timeout = {"view timeout", "protocol.view_timeout"};
+	static const struct timer_kind repetition = {"no progress", "protocol.retransmit", .only_repeats = true};
+	const struct chained *chained = chained_of(node);
+	const sim_time now = node_now(node);
+	if (now < chained->give_up_at) {
+		world_timer_expires(node->world, &repetition, now - chained->pause_from);
+	} else {
+		world_timer_expires(node->world, &timeout, chained->give_up_at == 0 ? 0 : now - chained->timeout_from);
+	}
+}
+
+void chained_timer(struct node *node, unsigned which)
+{
+	if (which == CHAINED_TIMER_FIRST) {
+		first_view(node);
+	} else if (which == CHAINED_TIMER_PACE) {
+		chained_of(node)->rules->apply(node);
+	} else {
+		book_expiry(node);
+		on_view_timer(node);
+	}
+}
+
 /* Ends the timeout of the current view. */
 static void expire(struct node *node)
 {
@@ -416,7 +436,7 @@ bool chained_step(struct node *node, enum protocol_step step, const struct proto
 		return false;
 	}
 	expire(node);
-	chained_timer(node, CHAINED_TIMER_VIEW);
+	on_view_timer(node);
 	return true;
 }
 
