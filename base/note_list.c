@@ -1,8 +1,8 @@
+#include "base/for_python.h"
 #include "base/note_list.h"
 
 #include "base/memory.h"
 #include "base/related_kpis.h"
-#include "base/text_table.h"
 
 #include <assert.h>
 #include <stdarg.h>
@@ -278,11 +278,8 @@ void note_list_read_lines(struct note_list *list, const char *texts, const char 
 
 void note_list_print(struct note_list *list, FILE *out)
 {
-	const bool marks = getenv(TEXT_MARKS_VARIABLE) != NULL;
 	for (size_t i = 0; i < list->n; i++) {
-		const char *record = list->all[i].record;
-		fprintf(out, "\nnote: %s%s\n", marks ? PHRASE(TEXT_CELL_MARK "%.900s" TEXT_CELL_MARK, record) : "",
-			list->all[i].text);
+		fprintf(out, "\nnote: %s%s\n", PYTHON_CODE(list->all[i].record), list->all[i].text);
 	}
 	note_list_finish(list);
 }

@@ -2,24 +2,11 @@
 
 #include "analysis/figures.h"
 #include "base/text_ends.h"
-#include "lab/kpi_list.h"
 #include "scenarios/scenario.h"
 
 #include <limits.h>
 #include <string.h>
 #include <unistd.h>
-
-void explain_missing_kpi(const char *kpi, struct results_error *error)
-{
-	struct kpi_list all;
-	kpi_list_init(&all, NULL);
-	if (kpi != NULL && strstr(error->text, "unknown KPI `") == error->text && kpi_find(&all, kpi) >= 0) {
-		snprintf(error->text, sizeof(error->text),
-			"these runs lack the KPI `%s`, which belongs to another workload or part; `synod list %s` says which "
-			"scenarios have it",
-			kpi, kpi);
-	}
-}
 
 bool has_ending(const char *name, const char *endings)
 {

@@ -16,10 +16,6 @@ void usage_print(FILE *out, const struct command *command);
 /* Does `text` begin with a key of scenarios, such as `protocol=raft`, and can the command set keys? */
 bool sets_key(const struct command *command, const char *text);
 
-/* If `error` calls a KPI unknown that other scenarios have, replaces it by a sentence that says so. `kpi` may be NULL. */
-struct results_error;
-void explain_missing_kpi(const char *kpi, struct results_error *error);
-
 /* Has the name one of these extensions, which are separated by blanks and begin with a dot? */
 bool has_ending(const char *name, const char *endings);
 

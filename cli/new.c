@@ -1,6 +1,7 @@
 /* `synod new`: writes a scenario for the user to change. It is the template scenarios/new/scenario.yaml, a scenario of the
  * user, a shipped one, with fewer replications if it would take longer than a few seconds, or one for the user's table. */
 #include "argument_errors.h"
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "base/text_ends.h"
@@ -313,6 +314,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 	}
 	if (error.text[0] != '\0') {
 		status = output_failed(&error);
+	} else if (account != NULL && is_for_python()) { /* `synod.study` runs the scenario itself */
+		fputs(account, stdout);
 	} else {
 		printf("%s%s: edit this scenario, and run it with `synod run ", account == NULL ? "" : account, path);
 		text_print_shell(stdout, path);

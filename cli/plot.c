@@ -304,8 +304,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	if (request.directory != NULL && !output_check(request.directory, &folder, &error)) {
 		complain("%s", error.text);
 	} else if ((status = plot_and_warn(with_output(&request, &path), &error)) != 0) {
-		explain_missing_kpi(request.kpi, &error);
-		explain_newer_kpi(request.kpi, arguments, 1, &error);
+		explain_missing_kpi(request.kpi, arguments, 1, &error);
 		complain("%s", error.text);
 	}
 	theorist_close(&theorist);

@@ -109,7 +109,8 @@ static void tell_advice(struct progress *progress, const struct run_all_progress
 }
 
 /* Writes "3 of 10 runs, round 7 of 30, about 5 s left". Returns the number of finished runs, with the parts of others. */
-static double describe(const struct run_all_progress *now, struct time_estimate estimate, char text[160])
+static double describe(
+	const struct run_all_progress *now, struct time_estimate estimate, char text[160], bool *has_round)
 {
 	double done = (double)now->n_done;
 	const struct running_run *oldest = NULL;
@@ -119,7 +120,8 @@ static double describe(const struct run_all_progress *now, struct time_estimate 
 	}
 	done = fmin(done, (double)now->n_runs);
 	char round[64] = "", time[32] = "", left[64] = "";
-	if (oldest != NULL && oldest->n_rounds > 0) {
+	*has_round = oldest != NULL && oldest->n_rounds > 0;
+	if (*has_round) {
 		snprintf(round, sizeof(round), ", round %.0f of %.0f",
 			fmin((double)oldest->n_ended + 1, (double)oldest->n_rounds), (double)oldest->n_rounds);
 	}
@@ -146,13 +148,14 @@ void progress_show(struct progress *progress, const struct run_all_progress *now
 	progress->last_line_s = now->elapsed_s;
 	progress->shown = true;
 	char text[160];
-	const double done = describe(now, time_left_estimate(progress->left, now), text);
+	bool has_round;
+	const double done = describe(now, time_left_estimate(progress->left, now), text, &has_round);
 	if (!progress->is_terminal) {
 		fprintf(stderr, "synod: %s\n", text);
 		return;
 	}
 	char bar[BAR_WIDTH + 1];
-	const size_t width = strstr(text, "round") != NULL ? SHORT_BAR_WIDTH : BAR_WIDTH;
+	const size_t width = has_round ? SHORT_BAR_WIDTH : BAR_WIDTH;
 	size_t full = (size_t)((double)width * done / (double)now->n_runs);
 	memset(bar, '#', full);
 	memset(bar + full, '.', width - full);

@@ -92,8 +92,7 @@ def array_lines(words: list[str], rows: Any) -> list[Line]:
         numpy.save(path, numpy.ascontiguousarray(rows))
         data, at, lines = start([*words, path]).data, 0, []
     except Error as error:
-        message = str(error).replace(f"{path}: ", "").replace("a header with", "a DataFrame with")
-        raise Error(message, error.status) from None
+        raise Error(str(error).replace(f"{path}: ", ""), error.status) from None
     finally:
         os.remove(path)
     while at < len(data):

@@ -4,14 +4,15 @@ from __future__ import annotations
 import html
 import itertools
 import re
+from typing import NamedTuple
 
 MARK = "\u2063"  # begins each cell of a table, if SYNOD_MARK_CELLS is set
 # The code and the KPIs of a note. Like the patterns below, it also matches text that was wrapped to fit a screen.
 RECORD = re.compile(rf"(?:(?<=note: )|(?<=note:\n)){MARK}([^{MARK}]*){MARK}")
+CODE = re.compile(rf"{MARK}(\w+){MARK}")  # begins a message that the package must recognise
 # Places in a scenario that Python wrote, and the lines that quote it.
 PLACE = re.compile(r"^standard input(?::\d+)*: (.*\n)(?: +\d+ \|.*\n +\|.*\n)?", re.MULTILINE)
 FRAME = re.compile(r"^(synod: |--set .*?: (?=error: |note: )|--set .*?: )?(error: |note: )?")
-FAILED = re.compile(r"^(\d+ of \d+ runs? failed) and \w+ excluded[^;]*; the first is run (\d+): (.*)", re.DOTALL)
 SWITCHES = ("allow-external beyond bootstrap csv first force full influence json latex narrow no-learning skip-unfit "
             "skipped steady survival theory unpaired words").split()
 VALUED = ("against as by colours faulty fit font for format from height jobs kind kpi liars lies log mark module names "
@@ -50,21 +51,29 @@ def reworded(text: str) -> str:
     return "".join(part if at % 2 else OPTION.sub(keyword, part) for at, part in enumerate(parts))
 
 
-def sentences(said: str, scratch: str) -> tuple[list[str], list[str]]:
+class Message(NamedTuple):
+    text: str
+    code: str = ""
+
+
+def sentences(said: str, scratch: str) -> tuple[list[Message], list[Message]]:
     """The errors and the notes on the program's standard error. `scratch` is the folder of temporary files."""
     said = re.sub(re.escape(scratch) + r"/table-\w+\.csv", "DataFrame", PLACE.sub(r"\1", said))
-    said = re.sub(r"(?<=no run of )" + re.escape(scratch) + r"/\S+\.h5", "an earlier result", said)
-    errors, notes = list[str](), list[str]()
+    errors, notes = list[Message](), list[Message]()
     for text in filter(None, map(str.strip, re.split(r"\n+(?=\S)", said))):
+        code = "".join(CODE.findall(text)[:1])
+        text = CODE.sub("", text)
+        if code == "not_reused":
+            text = re.sub(re.escape(scratch) + r"/\S+\.h5", "an earlier result", text, count=1)
         if text.startswith("results: ") or (scratch in text and re.search(r"\.h5\b", text) and "error: " not in text):
             continue
         is_note = re.match(r"(.*?: )?note: ", text) and not re.match(r"(.*?: )?error: ", text)
-        text = FAILED.sub(r"\3\n(\1; this is run \2)", FRAME.sub("", re.sub(r"^synod: ", "", text)))
-        text = reworded(re.sub(r"^- starts ", "the scenario starts ", re.sub(r"^(-|standard input): ", "", text)))
+        text = re.sub(r"^(-|standard input): ", "", FRAME.sub("", text.removeprefix("synod: ")))
+        text = reworded(re.sub(r"^- ", "the scenario ", text))  # `-` is the name of the standard input
         if is_note and not errors:
-            notes.append(text)
+            notes.append(Message(text, code))
         else:  # a note after an error belongs to it
-            errors.append(f"note: {text}" if is_note else text)
+            errors.append(Message(f"note: {text}" if is_note else text, code))
     return errors, notes
 
 

@@ -1,5 +1,6 @@
 #include "diagnostics.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "base/unicode.h"
@@ -270,6 +271,16 @@ const char *diagnostics_text(const struct diagnostics *diagnostics, size_t i)
 	return i < diagnostics->n ? diagnostics->all[i].text : NULL;
 }
 
+const char *diagnostics_text_of_code(const struct diagnostics *diagnostics, const char *code)
+{
+	for (size_t i = 0; i < diagnostics->n; i++) {
+		if (diagnostics->all[i].code != NULL && strcmp(diagnostics->all[i].code, code) == 0) {
+			return diagnostics->all[i].text;
+		}
+	}
+	return NULL;
+}
+
 const char *diagnostics_first_error(const struct diagnostics *diagnostics)
 {
 	size_t i = 0;
@@ -329,11 +340,12 @@ static void print_one(const struct diagnostic *d, bool stopped, FILE *out)
 		snprintf(others, sizeof(others), " (and %s%zu more such value%s)", stopped ? "at least " : "", d->n_others,
 			d->n_others == 1 ? "" : "s");
 	}
+	const struct note_phrase kind = note_phrase(
+		"%s: %s", d->is_warning ? "note" : "error", PYTHON_CODE(d->is_warning ? d->code : NULL));
 	if (!d->has_lines) {
-		fprintf(out, "%s: %s: %s%s\n", d->source, d->is_warning ? "note" : "error", d->text, others);
+		fprintf(out, "%s: %s%s%s\n", d->source, kind.text, d->text, others);
 	} else {
-		fprintf(out, "%s:%u:%u: %s: %s%s\n", d->source, d->line + 1, d->column + 1, d->is_warning ? "note" : "error",
-			d->text, others);
+		fprintf(out, "%s:%u:%u: %s%s%s\n", d->source, d->line + 1, d->column + 1, kind.text, d->text, others);
 	}
 	if (d->shown) {
 		fprintf(out, "%5u | %s\n      | ", d->line + 1, d->shown);

@@ -3,6 +3,7 @@
 
 #include "base/param_kind.h"
 #include "base/text.h"
+#include "scenarios/as_data.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -76,22 +77,14 @@ static bool refuse_key(struct fit *fit, const char *path)
 	struct diagnostics *diagnostics = diagnostics_create();
 	const struct scenario_change change = {path, "0"};
 	scenario_close(scenario_variant(fit->request.file, 0, &change, 1, diagnostics));
-	char *text = NULL;
-	size_t n_bytes;
-	FILE *out = open_memstream(&text, &n_bytes);
-	if (out != NULL) {
-		diagnostics_print(diagnostics, out);
-		fclose(out);
-	}
-	const char *unknown = text == NULL ? NULL : strstr(text, "unknown key");
+	const char *unknown = diagnostics_text_of_code(diagnostics, "unknown_key");
 	if (unknown != NULL) {
-		table_input_fail(fit->request.table, "--fit: %.*s", (int)strcspn(unknown, "\n"), unknown);
+		table_input_fail(fit->request.table, "--fit: %s", unknown);
 	} else {
 		table_input_fail(fit->request.table,
 			"--fit: `%s` is not a key with one number in this scenario; `synod check` prints all keys with their values",
 			excerpt(path).text);
 	}
-	free(text);
 	diagnostics_destroy(diagnostics);
 	return false;
 }

@@ -70,7 +70,7 @@ def mistakes():
         (lambda: result.stats("latancy_mean_s"), "latancy_mean_s.*latency_mean_s"),
         (lambda: result.stats(), "use kpi= to choose what to compare, for example"),
         (lambda: result.plot("box", ax=None), r"takes no `ax`: draw the DataFrame.*\.data"),
-        (lambda: synod.aggregate("weighted-mean", [1, 2]), "needs a DataFrame with a column called `score`"),
+        (lambda: synod.aggregate("weighted-mean", [1, 2]), "needs a column called `score`"),
     ]
 
 

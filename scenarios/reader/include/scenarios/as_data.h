@@ -14,6 +14,8 @@ void diagnostics_add(struct diagnostics *diagnostics, const char *source, const 
 
 /* The text of the i-th error or note in the order in which they were added; NULL after the last. */
 const char *diagnostics_text(const struct diagnostics *diagnostics, size_t i);
+/* The text of the first message with this code, such as "unknown_key"; NULL: there is none. */
+const char *diagnostics_text_of_code(const struct diagnostics *diagnostics, const char *code);
 
 /* Writes the members `errors` and `notes` of an object. */
 void diagnostics_json(const struct diagnostics *diagnostics, struct json *json);
