@@ -1,4 +1,4 @@
-/* Finds the defaults that belong to the experiment itself: the aggregator, the quorum, the attacks' strengths, the
+/* Finds the defaults that belong to the experiment itself: the aggregator, the attacks' strengths, the
  * tolerated error, the batching of predictions and the clients' regions. */
 #ifndef LAB_UNSTATED_KEYS_H
 #define LAB_UNSTATED_KEYS_H
@@ -6,7 +6,7 @@
 #include "results/settings.h"
 #include "scenarios/scenario.h"
 
-/* Sets the point's `summary.unstated` to entries such as "sign-flip `factor`=1;". */
+/* Stores the point's defaults as results/stored_defaults.h describes. */
 void unstated_keys_store(struct point_settings *settings, const struct scenario_file *file, size_t point);
 
 #endif

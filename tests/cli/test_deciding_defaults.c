@@ -81,7 +81,8 @@ TEST(at_most_three_defaults_are_named)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: pbft\nstop: {items: 10}\nworkload: {kind: dimweight, quorum: n, arrivals: 0.1 /s}\n"
 		"faults: [{kind: crash, nodes: [0]}]\nscorer: {kind: mad}\nsweep: {protocol: [raft, pbft, qbft]}\n");
-	expect("$SYNOD run s.yaml -q --kpi mae,latency_mean_s,messages_per_item,availability | grep -c '% of the'", 0, "3");
+	expect("$SYNOD run s.yaml -q --kpi mae,latency_mean_s,messages_per_item,availability | grep -o '% of the' | wc -l",
+		0, "3");
 }
 
 TEST(limits_that_are_no_timers_are_named)
@@ -402,16 +403,16 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 TEST(the_legend_has_the_unstated_strengths)
 {
 	static const char line[] =
-		"\ndefaults that may affect the results: `aggregator` is median; `attacks.0.z` of the alie attack is 1.5; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1\n";
+		"\ndefaults that may affect the results: `aggregator` is median; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1; `attacks.0.z` of the alie attack is 1.5; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
 	expect("$SYNOD run s.yaml -q --long -o s.h5 --force", 0, line);
 	expect("$SYNOD show s.h5 --summary --long", 0, line);
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
-		"By default: aggregator is median; attacks.0.z of the alie attack is 1.5; workload.tolerance is 0.1; workload.volumetric is on, so a formula replaces the model for light parcels; protocol.batch\\_delay is 0 s; protocol.window is auto, so batches grow with the load.");
+		"By default: aggregator is median; attacks.0.z of the alie attack is 1.5; workload.tolerance is 0.1.");
 	expect("$SYNOD run s.yaml -q --long --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
-		"\ndefaults that may affect the results: `aggregator` is median; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load\n");
+		"\ndefaults that may affect the results: `aggregator` is median; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels\n");
 	only_first_says("",
 		"--set aggregator=median --set workload.quorum=9 --set workload.tolerance=0.1 --set workload.volumetric=on --set protocol.batch_delay=0s --set protocol.window=9 --set 'sweep={attacks.0.z: [0, 1]}'",
 		"defaults that may affect the results:");
@@ -459,9 +460,9 @@ TEST(the_legend_has_only_an_aggregator_and_a_threshold_that_act)
 TEST(the_legend_has_the_batching_the_tolerated_error_and_the_clients_region)
 {
 	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: readings, noise: 2}\nstop: {items: 2}\n");
-	only_first_says("", "--set protocol.batch_delay=0s", "`protocol.batch_delay` is 0 s");
-	only_first_says("--set protocol=pbft", "--set protocol.batch=1", "`protocol.batch_delay` is 0 s");
-	only_first_says("", "--set workload.max_error=6", "`workload.max_error` is 6");
+	only_first_says("--long", "--long --set protocol.batch_delay=0s", "`protocol.batch_delay` is 0 s");
+	only_first_says("--set sweep.validators=[4,7]", "--long --set protocol.batch=1", "`protocol.batch_delay` is 0 s");
+	only_first_says("--long", "--long --set workload.max_error=6", "`workload.max_error` is 6");
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 2}\n"
 		"network: {latency: {kind: regions, matrix: aws, place: [us-east-1, eu-west-1]}}\n");

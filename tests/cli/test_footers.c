@@ -12,23 +12,58 @@ TEST(the_starter_has_at_most_45_words_below_its_table)
 	expect("$SYNOD new starter && $SYNOD run starter.yaml -q -o starter.h5 2>/dev/null" BELOW_TABLE " >below; "
 		   "test $(wc -w <below) -le 45 && cat below",
 		0, "95 % confidence intervals");
-	expect("cat below", 0, "`protocol.timeout_growth` is 2");
+	expect("cat below", 0, "`protocol.window` is auto");
 	expect(
 		"$SYNOD show starter.h5 --summary --long >long; for word in unanswered elections election_mean "
 		"recovery cpu_per_item processor_busy card_busy protocol.window half-width; do grep -q $word long || exit 1; done",
 		0, NULL);
 }
 
-TEST(a_default_of_the_protocol_is_named_if_it_had_an_effect)
+/* With a latency of 50 ms, Little's law gives 1 request in flight at 20 /s, and 20 requests at 400 /s. */
+TEST(the_window_is_named_if_a_comparison_of_costs_has_used_it)
 {
-	write_file("t.yaml", OPEN_LOAD "protocol: pbft\nstop: {items: 100}\n");
+	write_file("t.yaml", OPEN_LOAD "stop: {items: 200}\nsweep: {protocol: [pbft, tendermint]}\n");
 	expect("$SYNOD run t.yaml | grep protocol.window", 1, NULL);
 	expect("$SYNOD run t.yaml --long", 0, "`protocol.window` is auto");
-	expect("$SYNOD run t.yaml --set 'workload.arrivals.rate=20000 /s' --set stop.items=2000", 0,
-		"`protocol.window` is auto");
-	expect("$SYNOD run t.yaml --set 'faults=[{kind: crash, nodes: [3], from: 1 s}]' | grep timeout_growth", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'workload.arrivals.rate=400 /s'", 0, "`protocol.window` is auto");
+	expect("$SYNOD run t.yaml --set 'workload.arrivals.rate=400 /s' --set 'sweep={workload.size: [1 B, 2 B]}' "
+		   "--set protocol=pbft | grep protocol.window",
+		1, NULL);
+}
+
+/* The timeout grows only if a second leader fails too. */
+TEST(a_timer_is_named_if_items_have_waited_for_it)
+{
+	write_file("t.yaml", OPEN_LOAD "protocol: pbft\nstop: {items: 100}\n");
+	expect("$SYNOD run t.yaml --set 'faults=[{kind: crash, nodes: [3], from: 1 s}]' | grep _timeout", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'faults=[{kind: crash, nodes: [0], from: 1 s}]' | grep timeout_growth", 1, NULL);
+	expect("$SYNOD run t.yaml --set validators=7 --set 'faults=[{kind: crash, nodes: [0, 1], from: 1 s}]'", 0,
+		"`protocol.timeout_growth` is 2");
+	expect("$SYNOD run t.yaml --set protocol=raft --set network.loss=0.08", 0, "`workload.client_timeout` is 500 ms");
+	expect("$SYNOD run t.yaml --set protocol=raft --set network.loss=1e-9 | grep client_timeout", 1, NULL);
+}
+
+TEST(the_defaults_of_decisions_are_named_only_if_decisions_are_tested)
+{
+	write_file("t.yaml", "validators: 7\nprotocol: raft\nworkload: dimweight\nstop: {items: 10}\n");
+	expect("$SYNOD run t.yaml --set 'sweep.network.latency=[1 ms, 9 ms]' --force -o t.h5 | grep '^defaults'", 1, NULL);
+	expect("$SYNOD report t.h5 -o t.html >said && grep -c 'By default: ' t.html", 1, "0");
+	expect("$SYNOD show t.h5 --latex | grep 'By default: '", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'attacks=[{kind: random, count: 1}]' | grep '^defaults'", 0,
+		"results: `aggregator` is median; `workload.tolerance` is 0.1\n");
+	expect("$SYNOD run t.yaml --set 'attacks=[{kind: pgd, count: 1}]'", 0, "`workload.volumetric` is on");
+	expect("$SYNOD run t.yaml --set 'sweep.predictor=[linear, ridge]'", 0, "`workload.volumetric` is on");
 	expect(
-		"$SYNOD run t.yaml --set 'faults=[{kind: crash, nodes: [0], from: 1 s}]'", 0, "`protocol.timeout_growth` is 2");
+		"$SYNOD run t.yaml --set 'attacks=[{kind: pgd, count: 1, from: 900 s}]' | grep '^defaults.*epsilon'", 1, NULL);
+}
+
+/* The leader's delay of 400 ms is fixed, and nothing is lost, so no timeout can change the latency. */
+TEST(a_timer_that_repeats_in_vain_is_not_blamed)
+{
+	write_file("t.yaml", OPEN_LOAD "stop: {items: 60}\nattacks: [{kind: slow-primary, nodes: [0], delay: 400 ms}]\n");
+	expect("$SYNOD run t.yaml --set 'sweep.protocol=[pbft, qbft, jolteon]' | grep 'the default'", 1, NULL);
+	expect(
+		"$SYNOD run t.yaml --set protocol=pbft --set attacks.0.delay=auto", 0, "the default `protocol.view_timeout`");
 }
 
 TEST(busy_hardware_keeps_its_range)
@@ -42,7 +77,7 @@ TEST(several_waits_share_one_note)
 {
 	write_file("t.yaml", CRASH "protocol: pbft\n");
 	expect("$SYNOD run t.yaml | grep 'note:.*_timeout.*_timeout'", 0, "can overlap");
-	expect("$SYNOD run t.yaml --long | grep -c 'note:.*_timeout'", 0, "2");
+	expect("$SYNOD run t.yaml --long --set 'sweep.protocol=[raft, pbft]' | grep -o 'explicitly' | wc -l", 0, "1\n");
 }
 
 TEST(the_throughput_of_waiting_clients_is_not_called_a_capacity)

@@ -27,6 +27,16 @@ TEST(a_kpi_that_repeats_another_appears_only_in_its_place)
 	expect("COLUMNS=40 $SYNOD run t.yaml", 0, "bytes");
 }
 
+/* A median never leaves the honest range, and a mean with two random reports always does. No change can be larger. */
+TEST(the_line_begins_with_the_largest_change_and_has_at_most_four)
+{
+	write_file("t.yaml", PARCELS "sweep: {aggregator: [mean, median]}\n");
+	expect("$SYNOD run t.yaml | grep '^other KPIs'", 0, "other KPIs: outside_honest 0 to 100 %;");
+	expect("COLUMNS=40 $SYNOD run t.yaml --set 'sweep.network.loss=[0, 0.1]' --set 'sweep.validators=[7, 10]' | "
+		   "sed -n '/^other KPIs/,/^defaults/p' | grep -o ' to ' | wc -l",
+		0, "4\n");
+}
+
 TEST(a_scorer_under_attack_always_has_its_f1)
 {
 	write_file("t.yaml", PARCELS "scorer: mad\n");

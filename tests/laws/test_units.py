@@ -24,7 +24,7 @@ def error_and_legend(rows, factor, aggregator, vector):
     study = Study({"protocol": protocol, "aggregator": aggregator,
                    "workload": {"kind": "readings", "data": "t.csv", "quorum": "n", **(vector or {"sd": SDS})}},
                   {"t.csv": scaled})
-    named = re.findall(r"`aggregator\.(\w+)` is ([\d.e-]+) \(in the", study.call("show", "s.h5", "--summary"))
+    named = re.findall(r"`aggregator\.(?!faulty)(\w+)` is ([\d.e-]+)", study.call("show", "s.h5", "--summary"))
     return study.table()[0]["mae"] / factor, named
 
 

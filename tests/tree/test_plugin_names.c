@@ -24,7 +24,7 @@ static struct {
 	{"cli/new_copy.c", NULL, "the plugins whose source is installed"},
 	{"lab/settings/unstated_keys.c", "protocol.batch_delay", "the legend names this key of any protocol that has it"},
 	{"lab/settings/unstated_keys.c", "protocol.batch", "the same key has no effect on batches of one"},
-	{"lab/settings/unstated_keys.c", "protocol.window", "the legend names this key of any protocol that has it"},
+	{"analysis/runs/idle_defaults.c", NULL, "keys that the legend names for any protocol that has them"},
 	{"cli/bench.c", "raft", "the name of a benchmark"},
 	{"scenarios/reader/print.c", "unit", "a comment on the unit that a table states itself"},
 	{"workloads/apps/requests.c", "protocol.fast_path = on", "a condition that `synod list` prints"},

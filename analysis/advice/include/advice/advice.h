@@ -11,6 +11,9 @@ struct point_settings;
 struct results_file;
 struct summary;
 
+/* This word in a record says that the note has only an observation, to which the summary adds the advice on defaults. */
+#define ADVICE_SHARED "shared_advice"
+
 /* Adds all notes below the table. The summary must have its scenario, and its cells must be open. */
 void advice_on_sweep(const struct summary *summary, struct note_list *notes);
 /* Adds only those of them that name a default with its share. */

@@ -1,0 +1,28 @@
+/* The defaults of a point that the line below a table may name. They are stored among the settings, so that a result file gets
+ * the line of its run. */
+#ifndef RESULTS_STORED_DEFAULTS_H
+#define RESULTS_STORED_DEFAULTS_H
+
+#include "base/note_list.h"
+#include "results/settings.h"
+
+/* The groups of the settings GROUP.KEY. */
+#define DEFAULT_VALUES "summary.default"
+#define DEFAULT_OWNERS "summary.default_of"
+
+/* This key stands for the `count` of any attack that states it as `f`. Its owner is the protocol. */
+#define DEFAULT_COUNT_OF_F "count"
+
+struct stored_default {
+	const char *key;
+	const char *value; /* for people: "auto, so batches grow with the load" */
+	const char *owner; /* the kind of the attack that has the key; NULL or "": the key needs none */
+};
+
+static inline void stored_default_put(struct point_settings *settings, size_t point, struct stored_default stored)
+{
+	settings_put(settings, point, PHRASE(DEFAULT_VALUES ".%s", stored.key), stored.value);
+	settings_put(settings, point, PHRASE(DEFAULT_OWNERS ".%s", stored.key), stored.owner == NULL ? "" : stored.owner);
+}
+
+#endif
