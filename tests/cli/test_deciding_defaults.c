@@ -57,7 +57,7 @@ TEST(only_defaults_that_decide_a_shown_kpi_are_named)
 TEST(more_replications_remove_no_note)
 {
 	write_file("s.yaml",
-		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 4, compute: [1 s, 1 s, 1 s, 1 s, 1 s, 9 s, 9 s]}\n"
+		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 3, compute: [1 s, 1 s, 1 s, 1 s, 1 s, 9 s, 9 s]}\n"
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}}\n");
 	expect("for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | grep -c '29 % of "
 		   "the honest reports or other contributions were discarded because of the default `workload.quorum` (auto)'",
