@@ -5,6 +5,7 @@
 #include "base/text_wrap.h"
 #include "base/unicode.h"
 #include "tables/column_types.h"
+#include "tables/csv.h"
 #include "tables/common_unit.h"
 
 #include <assert.h>
@@ -109,7 +110,11 @@ static size_t print_names(const struct csv_table *table, size_t column, const st
 	size_t *counts = arena_array(&scratch, size_t, NAMES_COUNTED_MAX + 1), n_missing = 0;
 	for (size_t row = 0; row < table->n_rows && names.n <= NAMES_COUNTED_MAX; row++) {
 		char room[32];
-		if (cell_is_missing(table, row, column, &use->missing, true)) {
+		const char *text = use->columns[column].classes == NULL ? csv_text(table, row, column) : NULL;
+		const uint32_t known = text == NULL ? NO_NAME : name_index_find(&names, text);
+		if (known != NO_NAME) { /* saves the slow comparison with all spellings of a missing value */
+			counts[known]++;
+		} else if (cell_is_missing(table, row, column, &use->missing, true)) {
 			n_missing++;
 		} else {
 			counts[name_index_add(&names, used_name(table, row, column, &use->columns[column], room), &scratch)]++;

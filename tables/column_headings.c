@@ -286,7 +286,8 @@ bool cell_is_one_of(const char *text, const char *words)
 {
 	const size_t length = strlen(text);
 	for (size_t n; *words != '\0'; words += n + (words[n] == '|')) {
-		n = strcspn(words, "|");
+		const char *bar = strchr(words, '|'); /* much quicker than strcspn, and each cell of a table may come here */
+		n = bar != NULL ? (size_t)(bar - words) : strlen(words);
 		if (n == length && strncasecmp(text, words, n) == 0) {
 			return true;
 		}
