@@ -342,6 +342,8 @@ const struct command command_new = {
 			   "      start from one of the scenarios in `synod list scenarios`\n"
 			   "  synod new study --data sensors.csv --truth reference\n"
 			   "      compare aggregators under attack on your own table\n"
+			   "  synod new faults --data sensors.csv --fault-labels is_faulty\n"
+			   "      compare scorers on the faults that your table labels\n"
 			   "  synod new mine --like consensus --data sensors.csv --truth reference\n"
 			   "      compare runs with and without consensus on your table, with a figure and claims\n"
 			   "  synod new training --data patients.csv --label diagnosis\n"
@@ -352,5 +354,5 @@ const struct command command_new = {
 			   "      write an attack in C\n"
 			   "  synod new my-pbft --kind protocol --like pbft\n"
 			   "      copy PBFT, to compare your variant with the original\n",
-	.rare = "--truth-file|--time-format|--missing|--unit|--columns|--form",
+	.rare = "--truth-file|--faulty-sources|--time-format|--missing|--unit|--columns|--form",
 };

@@ -16,11 +16,14 @@
 		{"--value", NULL, "COLUMN", "for such a table: the column that contains the reported value"}, \
 		{"--truth", NULL, "COLUMN", "the column with the true values"}, \
 		{"--truth-file", NULL, "FILE.csv", "a second table with the true values"}, \
+		{"--fault-labels", NULL, "COLUMNS", \
+			"compare scorers on the faults that these columns label, one for each column of reports"}, \
 		{"--target", NULL, "COLUMN", "the column that validators learn to predict"}, \
 		{"--features", NULL, "COLUMNS", "the feature columns from which validators predict the target"}, \
 		{"--label", NULL, "COLUMN", "write a scenario for decentralized training, with this column as the label"}, \
 		{"--time", NULL, "COLUMNS", "the column of timestamps, or two columns with the date and the time of day"}, \
 		{"--time-format", NULL, "FORMAT", "the format of the timestamps, as for strptime"}, \
+		{"--faulty-sources", NULL, "NAMES", "compare scorers on a table in which these sources are faulty"}, \
 		{"--missing", NULL, "TEXT", "a text that marks a missing value, such as -200 (repeatable)"}, \
 		{"--unit", NULL, "UNIT", "the unit of the values"}, TABLE_OPTIONS
 

@@ -347,18 +347,37 @@ static void describe_runs(const struct course *course, char *out, size_t size)
 	free(shown);
 }
 
+/* The words for the reports in the band and for the others. */
+struct report_words {
+	const char *good, *bad, *clipped;
+};
+
+static struct report_words words_of(const struct course *course)
+{
+	if (frame_speaks_of_faults(course->job->frame)) {
+		return (struct report_words){
+			"sound readings", "extreme faulty readings", " Faulty readings are clipped to the axis."};
+	}
+	if (frame_has_labels(course->job->frame)) {
+		return (struct report_words){
+			"sound reports", "extreme false or faulty reports", " False or faulty reports are clipped to the axis."};
+	}
+	return (struct report_words){course->attacked ? "unchanged reports" : "honest reports", "extreme false reports",
+		" Falsified reports are clipped to the axis."};
+}
+
 static enum figure_outcome draw_page(const struct course *course, struct results_error *error)
 {
 	const struct axis *panels = &course->layout.axes[AXIS_PANEL];
 	char caption[CAPTION_MAX] = "Each panel shows one run. A decision is drawn until a newer one is accepted.";
 	char label[2 * LABEL_MAX], title[300];
+	const struct report_words words = words_of(course);
 	/* Lies may at most triple the axis. */
 	double room = course->honest.high - course->honest.low;
 	room = room > 0 ? room : fmax(fabs(course->honest.high), 1);
 	double low = fmax(course->all.low, course->honest.low - room),
 		   high = fmin(course->all.high, course->honest.high + room);
-	text_append(caption, sizeof(caption), "%s%s",
-		low > course->all.low || high < course->all.high ? " Falsified reports are clipped to the axis." : "",
+	text_append(caption, sizeof(caption), "%s%s", low > course->all.low || high < course->all.high ? words.clipped : "",
 		course->thinned ? " The data are subsampled evenly; zoom in with --xrange to see more." : "");
 	text_append(
 		caption, sizeof(caption), "%s", course->has_gaps ? " In gaps of the data only the decision is drawn." : "");
@@ -384,10 +403,9 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 		.y_label = label,
 		.inner_x = panels->n % columns != 0,
 		.shared_y = true,
-		.n_legend = course->attacked ? 4 : 3,
+		.n_legend = course->attacked || frame_has_labels(course->job->frame) ? 4 : 3,
 		.legend = {{LEGEND_STROKE, STYLE_TRUTH, "truth"}, {LEGEND_STROKE, plot_style(COLOUR_HONEST), "decision"},
-			{LEGEND_PALE_BAR, COLOUR_HONEST, course->attacked ? "unchanged reports" : "honest reports"},
-			{LEGEND_POINT, STYLE_LIE, "extreme false reports"}}};
+			{LEGEND_PALE_BAR, COLOUR_HONEST, words.good}, {LEGEND_POINT, STYLE_LIE, words.bad}}};
 	if (course->attacked) {
 		page.legend[page.n_legend++] = (struct legend_item){LEGEND_PALE_BAR, COLOUR_ATTACK, "attack"};
 	}

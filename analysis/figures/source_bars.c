@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "figure_job.h"
+#include "runs/study_keys.h"
 #include "results/names.h"
 #include "text_width.h"
 
@@ -137,7 +138,8 @@ static bool other_runs_differ(const struct sources *sources, const struct frame 
 
 static void write_caption(const struct sources *sources, const struct frame *frame, char *out, size_t size)
 {
-	snprintf(out, size, "Bars describe each source's own reports, before any attack.");
+	snprintf(out, size, "Bars describe each source's own reports%s.",
+		frame_speaks_of_faults(frame) ? ", including the faulty ones" : ", before any attack");
 	if (other_runs_differ(sources, frame)) {
 		text_append(out, size, " The bars are those of run %lld; other runs differ.",
 			(long long)run_of(sources, sources->first));

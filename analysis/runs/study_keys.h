@@ -57,6 +57,11 @@ struct study_panel {
 /* Returns the number of panels. */
 size_t frame_panels(const struct frame *frame, struct study_panel out[STUDY_PANELS_MAX]);
 
+/* Do the data of the study label their faulty readings? */
+bool frame_has_labels(const struct frame *frame);
+/* The same, and the study has no attack. Its outputs then speak of faulty readings and sources. */
+bool frame_speaks_of_faults(const struct frame *frame);
+
 /* Does some row have a population of clients? */
 bool frame_samples_clients(const struct frame *frame);
 

@@ -106,7 +106,7 @@ TEST(an_active_attacker_is_not_called_honest)
 	expect(
 		"$SYNOD run t.yaml --long --set 'attacks.0.nodes=[0, 1, 2, 3, 4, 5, 6]' >said; ! grep 'honest rej' said && cat said",
 		0, "unchanged rejected");
-	expect("$SYNOD run t.yaml --kpi precision", 2, "did you mean `detection_precision`?");
+	expect("$SYNOD run t.yaml --kpi tpr", 2, "did you mean `detection_recall`?");
 }
 
 /* An outage delays a tenth of the requests by seconds. The slow network has the highest mean, and a similar median. */

@@ -99,6 +99,13 @@
 #define WORDS_INFINITE "inf|-inf|+inf|infinity|-infinity|+infinity"
 #define WORDS_TRUE "true|yes|on|1|1.0|t|y"
 #define WORDS_FALSE "false|no|off|0|0.0|f|n"
+/* Besides WORDS_FALSE, the first list has the labels of reports without a fault. The second has those that say nothing. */
+#define WORDS_SOUND \
+	"normal|ok|okay|good|sound|none|clean|healthy|valid|nominal|correct|benign|inlier|pass|no fault|no_fault|no-fault|nofault"
+#define WORDS_UNDECIDED "unknown|unlabelled|unlabeled|unchecked|unsure|uncertain|unclear|maybe|tbd"
+/* A heading with a word of the first list may be that of such labels, above all if its other words are of the second. */
+#define WORDS_FAULT_LABEL "label|fault|faulty|anomaly|anomalie|anomalous|outlier|flag|flagged|bad|quality|qc|valid"
+#define WORDS_BESIDE_FAULT_LABEL "is|has|type|kind|code"
 #define WORDS_UP "up|yes|true|on|online|1"
 #define WORDS_DOWN "down|no|false|off|offline|0"
 

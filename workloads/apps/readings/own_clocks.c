@@ -112,6 +112,9 @@ static void add_item(struct clocks *clocks, int64_t now)
 			to->senders[at] = source;
 			to->values[at] = from->values[old];
 			to->ages_s[at] = (double)age_of(clocks, source, now) / clocks->ticks_per_s;
+			if (to->is_faulty != NULL) {
+				to->is_faulty[at] = from->is_faulty[old];
+			}
 			if (to->claims != NULL) {
 				to->claims[at] = from->claims[old];
 			}
@@ -273,6 +276,7 @@ static bool join(struct table_reader *reader, uint32_t n_sources, size_t *n_valu
 	data->senders = arena_array(reader->arena, uint32_t, clocks.n_values);
 	data->ages_s = arena_array(reader->arena, double, clocks.n_values);
 	data->claims = from.claims == NULL ? NULL : arena_array(reader->arena, double, clocks.n_values);
+	data->is_faulty = from.is_faulty == NULL ? NULL : arena_array(reader->arena, bool, clocks.n_values);
 	data->facts.has_gaps = false;
 	data->is_series = true;
 	clocks.to = data;

@@ -1,4 +1,4 @@
-/* The state of reading a table of sources, which source_table.c and truth_file.c share. */
+/* The state of reading a table of sources, which source_table.c, fault_labels.c and truth_file.c share. */
 #ifndef READINGS_SOURCE_READER_H
 #define READINGS_SOURCE_READER_H
 
@@ -14,6 +14,7 @@ struct source_reader {
 	struct table_reader *reader;
 	size_t item, source, truth;      /* columns */
 	size_t *reports, *claims, *ages; /* columns; claims and ages: NULL: none */
+	struct label_column *labels;     /* by column of reports; NULL: none */
 	size_t n_columns;                /* of reports */
 	const struct heading_unit *second;
 	const char *true_source;               /* the name under `source` whose rows have the truth; NULL: none */
@@ -35,6 +36,17 @@ const char *reader_truth_name(const struct table_keys *keys, const struct csv_ta
 double source_converted(const struct source_reader *own, double value, const struct heading_unit *from);
 /* The later value counts, unless it is missing. */
 void source_replace(double *value, double later, uint32_t line, struct replaced *replaced);
+
+/* fault_labels.c. These functions return false after an error. The columns of labels are taken before those of the reports,
+ * and checked after them. */
+bool labels_take_columns(struct source_reader *own);
+bool labels_check_columns(const struct source_reader *own);
+/* Removes the columns that look like labels from those that would be the sources by default. At least one column stays. */
+void labels_leave_out_unnamed(struct source_reader *own);
+/* Reads the label of the report in the i-th column of reports. */
+bool labels_read(struct source_reader *own, size_t row, size_t i, bool *is_faulty);
+/* Checks the labels of all reports, and adds those of `faulty_sources`. */
+bool labels_finish(struct source_reader *own);
 
 /* The columns of the truth's file that tell the item of a row. Without any, the rows are in the order of the items. */
 struct truth_keys {

@@ -71,7 +71,7 @@ static void note_left_out(struct source_reader *own)
 	for (size_t i = 0; i < table->n_columns; i++) {
 		const struct column_profile *profile = &reader->profiles[i];
 		struct column_use *use = &reader->use.columns[i];
-		if (use->role != NULL) {
+		if (use->role != NULL || reader->used[i]) {
 			continue;
 		}
 		if (profile->content == CONTENT_EMPTY || column_is_time(table, i)) {
@@ -190,6 +190,7 @@ static bool take_default_sources(struct source_reader *own)
 			"has %zu columns of sources, but the limit is %u validators: name some in `sources`", own->n_columns,
 			SIM_NODES_MAX);
 	}
+	labels_leave_out_unnamed(own);
 	if (reader->profiles[own->reports[0]].content == CONTENT_NUMBERS) {
 		leave_out_other_quantities(own);
 	}
@@ -284,8 +285,8 @@ static bool take_columns(struct source_reader *own)
 		}
 	}
 	return take_each(reader, "sd", &keys->sd, &own->claims) && take_each(reader, "age", &keys->age, &own->ages) &&
-		reader_take(reader, "truth", truth, &own->truth) && take_reports(own) && has_each(own, "sd", &keys->sd) &&
-		has_each(own, "age", &keys->age);
+		labels_take_columns(own) && reader_take(reader, "truth", truth, &own->truth) && take_reports(own) &&
+		has_each(own, "sd", &keys->sd) && has_each(own, "age", &keys->age) && labels_check_columns(own);
 }
 
 /* --- Units --- */
@@ -459,7 +460,7 @@ static bool add_report(struct source_reader *own, struct reading_row *item, size
 	if (data->ages_s != NULL) {
 		data->ages_s[at] = isnan(age_s) ? 0 : heading_convert(age_s, reader->from_units[own->ages[i]], own->second);
 	}
-	return true;
+	return own->labels == NULL || labels_read(own, row, i, &data->is_faulty[at]);
 }
 
 void source_replace(double *value, double later, uint32_t line, struct replaced *replaced)
@@ -504,6 +505,8 @@ static bool read_items(struct source_reader *own)
 	data->senders = arena_array(reader->arena, uint32_t, n_most);
 	data->claims = own->claims == NULL ? NULL : arena_array(reader->arena, double, n_most);
 	data->ages_s = own->ages == NULL ? NULL : arena_array(reader->arena, double, n_most);
+	const bool has_labels = own->labels != NULL || reader->keys->faulty_sources.n > 0;
+	data->is_faulty = has_labels ? arena_array(reader->arena, bool, n_most) : NULL;
 	own->latest = arena_array(&reader->scratch, size_t, own->sources.n);
 	for (uint32_t i = 0; i < data->n_rows; i++) {
 		struct reading_row *item = &data->rows[i];
@@ -593,7 +596,7 @@ bool sources_read(struct table_reader *reader)
 		reader->profiles[own.reports[0]].content == CONTENT_NUMBERS) {
 		note_other_scales(&own);
 	}
-	if (!read_items(&own) || (file != NULL && !truth_file_read(&own, &keys, truth)) ||
+	if (!read_items(&own) || !labels_finish(&own) || (file != NULL && !truth_file_read(&own, &keys, truth)) ||
 		(!has_probabilities && !reader_finish_classes(reader, own.n_values)) ||
 		!reader_order_times(reader, own.may_sort || rows_ascend(reader)) ||
 		!clocks_join(reader, own.sources.n, &own.n_values) ||

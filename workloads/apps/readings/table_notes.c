@@ -225,7 +225,7 @@ void reader_note_sentinel(struct table_reader *reader, size_t truth)
 	for (size_t i = 0; i < reader->table->n_columns; i++) {
 		const struct column_use *use = &reader->use.columns[i];
 		if (use->role == NULL || use->times != NULL || strcmp(use->role, "item") == 0 ||
-			table_column(reader->table, i).only_empty_is_missing) {
+			strcmp(use->role, ROLE_FAULT_LABEL) == 0 || table_column(reader->table, i).only_empty_is_missing) {
 			continue;
 		}
 		const struct excerpt name = excerpt(reader->table->column_names[i]);

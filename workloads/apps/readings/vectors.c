@@ -82,7 +82,8 @@ static void list_reports(struct joining *joining)
 	}
 }
 
-/* Copies part k of the item's vectors, and adds up their variances in `claims`. A vector's age is the largest. */
+/* Copies part k of the item's vectors, and adds up their variances in `claims`. A vector's age is the largest, and it
+ * is faulty if any of its parts is. */
 static void join_part(
 	struct joining *joining, const struct reading_row *row, const struct reading_row *part, uint32_t k)
 {
@@ -104,6 +105,9 @@ static void join_part(
 		if (to->claims != NULL) {
 			to->part_claims[report * to->dims + k] = from->claims[at];
 			to->claims[report] += from->claims[at] * from->claims[at];
+		}
+		if (to->is_faulty != NULL) {
+			to->is_faulty[report] |= from->is_faulty[at];
 		}
 		if (to->ages_s != NULL) {
 			to->ages_s[report] = fmax(to->ages_s[report], from->ages_s[at]);
@@ -180,6 +184,7 @@ static bool join(struct table_reader *reader, uint32_t n_dims)
 	to->claims = from.claims == NULL ? NULL : arena_array(arena, double, n);
 	to->part_claims = from.claims == NULL ? NULL : arena_array(arena, double, n *n_dims);
 	to->ages_s = from.ages_s == NULL ? NULL : arena_array(arena, double, n);
+	to->is_faulty = from.is_faulty == NULL ? NULL : arena_array(arena, bool, n);
 	joining.gaps = arena_array(arena, bool, n *n_dims);
 	joining.n_values = arena_array(scratch, uint32_t, n);
 	join_values(&joining);

@@ -1,0 +1,70 @@
+/* The study of a table whose faults are labelled: it compares scorers, and has no attacks. */
+#include "study.h"
+
+#include "base/text.h"
+#include "tables/account.h"
+#include "tables/cells.h"
+#include "tables/take_columns.h"
+
+#include <string.h>
+
+#define Z_SCORE_REPORTS_MIN 12 /* among fewer reports, no z-score reaches the scorer's default threshold */
+
+bool study_has_labels(struct study *study)
+{
+	return study_has(study, DATA_FAULT_LABELS) || study_has(study, DATA_FAULTY_SOURCES);
+}
+
+bool study_labels_column(struct study *study, size_t column)
+{
+	const struct name_list listed = study_names(study, study_roles[DATA_FAULTY_SOURCES].key);
+	bool does = study_has(study, DATA_FAULT_LABELS);
+	for (size_t i = 0; i < listed.n && !does; i++) {
+		does = column_called(study->table, listed.names[i]) == column;
+	}
+	return does;
+}
+
+/* The scorers that learn from simulated attackers are left out, since their results depend on the seed. */
+unsigned study_propose_scorers(struct study *study, uint32_t n_validators)
+{
+	struct scenario_draft *draft = &study->draft;
+	const char *slash = strrchr(study->data, '/');
+	const char *title = draft_format(draft, "Scorers on the faults of %s", slash == NULL ? study->data : slash + 1);
+	draft_propose(draft, "title", draft_name(draft, title), NULL);
+	draft_propose(draft, "protocol", draft_setting(draft, "protocol")->value,
+		"the scorers alone; for their latency, write pbft here and give `scorer` a `cost`");
+	draft_propose(draft, "workload.quorum", "n", "wait for all reports, since a late one is not scored");
+	draft_propose(draft, "record", "[roc]", "for `synod plot --kind roc`");
+	if (study->outline.has_votes) { /* classes have no distance */
+		draft_propose(draft, "scorer.kind", "reputation", NULL);
+		draft_propose(draft, "scorer.evidence", "decision", "a source loses reputation if it is outvoted");
+		draft_propose(draft, "sweep.scorer.threshold", "[0.1, 0.3, 0.5]", NULL);
+		return 3;
+	}
+	const bool has_z_score = n_validators >= Z_SCORE_REPORTS_MIN;
+	draft_propose(draft, "sweep.scorer",
+		draft_format(draft, "[mad, %siqr, isolation, reputation]", has_z_score ? "z-score, " : ""),
+		"`synod list scorers` shows others");
+	return 4U + has_z_score;
+}
+
+void study_tell_labels(struct study *study, FILE *out)
+{
+	const struct readings_outline *outline = &study->outline;
+	if (study_has_labels(study)) {
+		fprintf(out, "The labels mark %zu of the %zu reports as faulty.\n", outline->n_faulty, outline->n_reports);
+		return;
+	}
+	for (size_t i = 0; outline->n_sources > 0 && i < outline->table->n_columns; i++) {
+		if (outline->uses[i].role != NULL) {
+			continue;
+		}
+		const struct column_profile profile = column_profile(outline->table, i, &study->missing);
+		if (readings_may_label_faults(outline->table, i, &profile)) {
+			fprintf(out, "If `%s` says which reports were faulty, name such columns with --fault-labels.\n",
+				excerpt(outline->table->column_names[i]).text);
+			return;
+		}
+	}
+}
