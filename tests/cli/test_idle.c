@@ -166,7 +166,7 @@ TEST(an_attack_after_the_last_round)
 TEST(scorers_with_too_few_reports)
 {
 	only_first_is_idle("workload: {kind: dimweight, quorum: @}\nscorer: iqr", "3", "4",
-		"scorer (iqr) could not reject any falsified value, however extreme. With 3 or fewer reports");
+		"scorer (iqr) could not reject any bad value, however extreme. With 3 or fewer reports");
 	/* Among three gradients, z is at most 1.155, and the score at least 0.75. */
 	only_first_is_idle(TRAINING "scorer: {kind: z-score, threshold: @}", "0.74", "0.76", "With 3 or fewer gradients");
 	only_first_is_idle(

@@ -62,7 +62,7 @@ def try_threshold(rng):
         keys["scorer.initial"] = [max(threshold, .5) for threshold in keys["scorer.threshold"]]
     others = run_points(scenario | {"zip": keys})[0] if mean(usual, "false_accept_rate") > .5 else []
     helps = any(mean(other, "false_accept_rate") <= .5 and mean(other, "honest_reject_rate") <= .1 for other in others)
-    return scenario, "accepts most of the attackers' values" in notes, helps
+    return scenario, "accepts most of the bad reports" in notes, helps
 
 
 @functools.cache
