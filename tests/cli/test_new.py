@@ -27,17 +27,18 @@ DATA_FORMS = [
     "--data wide.csv --label heavy --features a,b",
     "--data wide.csv --label truth --features a,b",
     "--data long.csv --item parcel --source scale --value weight --truth-file truths.csv",
+    "--data long.csv --item parcel --source scale --value weight --fault-labels stuck --faulty-sources d",
 ]
 
 
 def tables() -> dict[str, str]:
     rng = random.Random(1)
-    wide, long, truths = ["day,a,b,c,d,truth,heavy"], ["parcel,scale,weight"], ["parcel,truth"]
+    wide, long, truths = ["day,a,b,c,d,truth,heavy"], ["parcel,scale,weight,stuck"], ["parcel,truth"]
     for i in range(300):
         truth = rng.uniform(10, 30)
         weights = [f"{rng.gauss(truth, 1):.2f}" for _ in "abcd"]
         wide.append(f"2020-{i // 25 + 1:02}-{i % 25 + 1:02},{','.join(weights)},{truth:.2f},{int(truth > 20)}")
-        long += [f"p{i},{scale},{weight}" for scale, weight in zip("abcd", weights)]
+        long += [f"p{i},{scale},{weight},{int(i % 50 == 0)}" for scale, weight in zip("abcd", weights)]
         truths.append(f"p{i},{truth:.2f}")
     return {"wide.csv": "\n".join(wide), "long.csv": "\n".join(long), "truths.csv": "\n".join(truths)}
 
