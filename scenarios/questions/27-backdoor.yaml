@@ -1,8 +1,7 @@
 # Which defence stops a backdoor?
 #
-# Ten validators train a classifier of handwritten digits, and each round uses the first seven gradients. Three attackers
-# give half of their rows a stroke at the left edge, where images are nearly always blank, and the label 0.
-# They do not scale their updates.
+# Ten validators train a classifier of handwritten digits. Three attackers give half of their samples a stroke at the left
+# edge, where images are nearly always blank, and the label 0. They do not scale their updates.
 #
 # Neighbours, also in pairs:
 #   with unequal shards: --set 'workload.shards={kind: dirichlet, alpha: 0.3}'
