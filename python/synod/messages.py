@@ -7,9 +7,9 @@ import re
 from typing import NamedTuple
 
 MARK = "\u2063"  # begins each cell of a table, if SYNOD_MARK_CELLS is set
-# The code and the KPIs of a note. Like the patterns below, it also matches text that was wrapped to fit a screen.
-RECORD = re.compile(rf"(?:(?<=note: )|(?<=note:\n)){MARK}([^{MARK}]*){MARK}")
-CODE = re.compile(rf"{MARK}(\w+){MARK}")  # begins a message that the package must recognise
+# The code of a message that the package must recognise, and the KPIs of a note. Like the patterns below, it also
+# matches text that was wrapped to fit a screen.
+CODE = re.compile("\u2064([^\u2064]*)\u2064")
 # Places in a scenario that Python wrote, and the lines that quote it.
 PLACE = re.compile(r"^standard input(?::\d+)*: (.*\n)(?: +\d+ \|.*\n +\|.*\n)?", re.MULTILINE)
 FRAME = re.compile(r"^(synod: |--set .*?: (?=error: |note: )|--set .*?: )?(error: |note: )?")
@@ -44,7 +44,7 @@ def keyword(found: re.Match[str]) -> str:
 
 def reworded(text: str) -> str:
     """Names Python's keywords and calls in place of the options and commands of the command line."""
-    text = RECORD.sub("", text)
+    text = CODE.sub("", text)
     text = re.sub(r"`synod\s+run\s+--reuse`", "`reuse=`", text)
     text = LIST.sub(lambda found: '`synod.call("' + '", "'.join([found[1], *found[2].split()]) + '")`', text)
     parts = VERBATIM.split(text)

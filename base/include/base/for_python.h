@@ -8,6 +8,8 @@
 
 #include <stdlib.h>
 
+#define CODE_MARK "\u2064" /* differs from the mark of a cell, so that a code is found without the words around it */
+
 static inline bool is_for_python(void)
 {
 	return getenv(TEXT_MARKS_VARIABLE) != NULL;
@@ -20,7 +22,7 @@ static inline struct note_phrase python_code(const char *code)
 	if (code == NULL || !is_for_python()) {
 		return (struct note_phrase){""};
 	}
-	return note_phrase(TEXT_CELL_MARK "%.900s" TEXT_CELL_MARK, code);
+	return note_phrase(CODE_MARK "%.900s" CODE_MARK, code);
 }
 
 #endif
