@@ -4,6 +4,8 @@
 #include "base/file_digest.h"
 #include "base/memory.h"
 #include "base/process.h"
+#include "base/marker_words.h"
+#include "base/text_ends.h"
 #include "command.h"
 #include "modules.h"
 #include "trace_figure.h"
@@ -54,7 +56,7 @@ static void note_violation(void *context, const struct trace_event *event)
 	if (event->what == TRACE_VIOLATED && event->broken_ns < shown->broken_ns) {
 		shown->broken_ns = event->broken_ns;
 	}
-	if (event->what == TRACE_COMMITTED || (event->what == TRACE_FAULT && strncmp(event->text, "rule ", 5) != 0) ||
+	if (event->what == TRACE_COMMITTED || (event->what == TRACE_FAULT && !text_begins(event->text, MARKER_RULE)) ||
 		(event->what == TRACE_DROP && !shown->any_lost)) {
 		shown->changed_ns = event->at_ns;
 	}

@@ -4,7 +4,6 @@
 #include "transaction_store.h"
 #include "item_arrivals.h"
 #include "lab.h"
-#include "results/machine_limit.h"
 #include "environment.h"
 #include "measure/measure.h"
 #include "measure/outages.h"
@@ -12,6 +11,7 @@
 #include "progress.h"
 #include "retention.h"
 #include "base/poison.h"
+#include "base/marker_words.h"
 #include "watch/watch.h"
 
 #define MIB 1048576.0
@@ -98,7 +98,7 @@ void memory_check(struct lab *lab)
 		uint64_t taken = memory_resident();
 		if (taken > all->bytes_max) {
 			end_run(lab, VERDICT_LIMIT,
-				"memory: this run uses %.6g MiB, and the whole program %.6g MiB; " LIMIT_OF_MACHINE " is %.6g MiB",
+				"memory: this run uses %.6g MiB, and the whole program %.6g MiB; " MARKER_MACHINE_LIMIT " is %.6g MiB",
 				(double)bytes / MIB, (double)taken / MIB, (double)all->bytes_max / MIB);
 			return;
 		}

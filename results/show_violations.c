@@ -2,6 +2,7 @@
 #include "show_row.h"
 
 #include "base/text.h"
+#include "base/marker_words.h"
 #include "reader.h"
 
 #include <inttypes.h>
@@ -26,7 +27,7 @@ static const struct {
 		"transactions submitted so far:", false},
 	{"external-validity", "a value was committed that too many validators had refused", "approved by",
 		"needed:", false},
-	{"integrity", "", NULL, "digest of the batch:", true, "no honest validator had committed"},
+	{"integrity", "", NULL, "digest of the batch:", true, MARKER_UNCOMMITTED},
 	{"integrity", "an instance is executed twice", "already executed up to instance", "executed now:", false},
 	{"slashing", "an honest validator has signed two votes for which it can be slashed",
 		"epoch of one vote:", "of the other:", false},
@@ -39,8 +40,8 @@ static const struct {
 	{"commit-order", "the commit index fell", "it was", "now", false},
 	{"exactly-once", "a transaction was proposed again", "first executed in instance",
 		"number of the transaction:", false},
-	{"durability", "", "number of the transaction:", "executed up to instance", false, "has executed all instances"},
-	{"durability", "", "the client received digest", "committed is", true, "another batch was committed"},
+	{"durability", "", "number of the transaction:", "executed up to instance", false, MARKER_ALL_EXECUTED},
+	{"durability", "", "the client received digest", "committed is", true, MARKER_OTHER_BATCH},
 	{"finality", "final instances were reverted", "executed up to instance", "reverted from instance", false},
 	{"state", "equal batches led to different states", "digest of the first state:", "of the second:", true},
 	{"liveness", "no item was accepted in time", "waiting items:", "all items:", false},

@@ -1,6 +1,7 @@
 #include "sim/columns.h"
 
 #include "base/unicode.h"
+#include "base/marker_words.h"
 #include "column_search.h"
 #include "notation.h"
 #include "tables/cells.h"
@@ -451,7 +452,7 @@ static bool refuse_missing(struct taking *taking, const struct want *want)
 		}
 	}
 	list_columns(taking, NULL, true, names);
-	return taking_refuse(taking, "has no column `%s`%s%s%s; its columns are %s%s%s%s", want->name,
+	return taking_refuse(taking, MARKER_NO_COLUMN " `%s`%s%s%s; its columns are %s%s%s%s", want->name,
 		unit[0] == '\0' ? "" : " (", unit, unit[0] == '\0' ? "" : ")", names, key == NULL ? "" : ": select one with `",
 		key == NULL ? "" : key, key == NULL ? "" : "`");
 }
@@ -517,7 +518,7 @@ bool taking_find(struct taking *taking)
 		last->column = column_called(taking->table, chosen);
 		if (last->column == SIZE_MAX) {
 			list_columns(taking, NULL, true, names);
-			return taking_refuse(taking, "has no column `%s`; its columns are %s", excerpt(chosen).text, names);
+			return taking_refuse(taking, MARKER_NO_COLUMN " `%s`; its columns are %s", excerpt(chosen).text, names);
 		}
 		taking->used[last->column] = true;
 	}

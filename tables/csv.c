@@ -13,6 +13,7 @@
 #include "base/sort_order.h"
 #include "base/text.h"
 #include "base/unicode.h"
+#include "base/marker_words.h"
 #include "tables/network_tables.h"
 #include "tables/row_labels.h"
 
@@ -26,7 +27,7 @@ bool csv_fail(struct csv *csv, const struct csv_row *row, const char *format, ..
 {
 	va_list arguments;
 	va_start(arguments, format);
-	int n = snprintf(csv->notes->error, 256, "line %u: ", row->line);
+	int n = snprintf(csv->notes->error, 256, MARKER_LINE "%u: ", row->line);
 	vsnprintf(csv->notes->error + n, 256 - (size_t)n, format, arguments);
 	va_end(arguments);
 	return false;

@@ -1,6 +1,8 @@
 #include "tables/input.h"
 
 #include "tables/column_types.h"
+#include "base/marker_words.h"
+#include "base/text_ends.h"
 
 #include <stdarg.h>
 #include <string.h>
@@ -64,9 +66,9 @@ const struct csv_table *table_input_read(
 	stated.statement = input->statement;
 	const struct csv_table *table = csv_read(arena, path, &stated, &notes);
 	if (table == NULL) {
-		input->unreadable = strncmp(notes.error, "can't be read", 13) == 0;
+		input->unreadable = text_begins(notes.error, MARKER_UNREADABLE);
 		table_input_fail(
-			input, "%s%s %s", table_input_name(input), strncmp(notes.error, "line ", 5) == 0 ? ":" : "", notes.error);
+			input, "%s%s %s", table_input_name(input), text_begins(notes.error, MARKER_LINE) ? ":" : "", notes.error);
 	} else if (notes.note[0] != '\0') {
 		table_input_note(input, "%s", notes.note);
 	}

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
+#include "base/marker_words.h"
 #include "gnuplot_script.h"
 
 #include <math.h>
@@ -15,7 +16,7 @@
 static bool is_event(const char *event, const char *ending, const char *of_crash, const char *of_pause, char what[40])
 {
 	if (strcmp(event, of_crash) == 0 || strcmp(event, of_pause) == 0) {
-		snprintf(what, 40, "%s", strcmp(event, of_crash) == 0 ? "crash" : "pause");
+		snprintf(what, 40, "%s", strcmp(event, of_crash) == 0 ? MARKER_CRASH : MARKER_PAUSE);
 		return true;
 	}
 	const char *found = strstr(event, ending);
@@ -26,13 +27,13 @@ static bool is_event(const char *event, const char *ending, const char *of_crash
 void fault_windows_add(struct fault_windows *windows, size_t row, double time_s, int64_t node, const char *event)
 {
 	char what[40];
-	bool step = strncmp(event, "step: ", 6) == 0;
-	if (step || is_event(event, " begins", "crash", "pause", what)) {
+	bool step = strncmp(event, MARKER_STEP, strlen(MARKER_STEP)) == 0;
+	if (step || is_event(event, " " MARKER_BEGINS, MARKER_CRASH, MARKER_PAUSE, what)) {
 		struct fault_window *window = &windows->windows[windows->n++];
 		*window = (struct fault_window){
 			.row = row, .node = node, .from_s = time_s, .until_s = step ? time_s : INFINITY};
-		snprintf(window->what, sizeof(window->what), "%s", step ? event + 6 : what);
-	} else if (is_event(event, " ends", "restart", "resume", what)) {
+		snprintf(window->what, sizeof(window->what), "%s", step ? event + strlen(MARKER_STEP) : what);
+	} else if (is_event(event, " " MARKER_ENDS, MARKER_RESTART, MARKER_RESUME, what)) {
 		for (size_t i = windows->n; i-- > 0 && windows->windows[i].row == row;) {
 			struct fault_window *window = &windows->windows[i];
 			if (isinf(window->until_s) && window->node == node && strcmp(window->what, what) == 0) {

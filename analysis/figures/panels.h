@@ -68,7 +68,8 @@ struct panels {
 	size_t n_parts;                          /* of a KPI whose panel is split; at most 1: there is none */
 	struct own_panel list[STUDY_PANELS_MAX]; /* the panels that can be drawn */
 	size_t n;
-	char left_out[900]; /* sentences about the others */
+	char left_out[900];                           /* sentences about the others */
+	char left_out_briefly[STUDY_PANELS_MAX * 32]; /* the same without the reasons */
 	struct meaning meanings[MEANINGS_MAX];
 	size_t n_meanings, n_dashes, n_markers;
 };

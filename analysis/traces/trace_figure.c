@@ -1,6 +1,8 @@
 #include "trace_figure.h"
 
 #include "base/memory.h"
+#include "base/marker_words.h"
+#include "base/text_ends.h"
 
 #include "engine/world.h"
 
@@ -409,13 +411,13 @@ static void believes(struct trace_figure *trace, const struct trace_event *event
 static void fault(struct trace_figure *trace, const struct trace_event *event, bool in_window)
 {
 	struct lifeline *life = &trace->lives[event->node];
-	if (strcmp(event->text, "crash") == 0) {
+	if (strcmp(event->text, MARKER_CRASH) == 0) {
 		end_lead(trace, event->node, event->at_ns);
 		life->down_ns = event->at_ns;
 		if (in_window) {
 			add_mark(trace, event, SPACE_TIME_CRASH);
 		}
-	} else if (strcmp(event->text, "restart") == 0) {
+	} else if (strcmp(event->text, MARKER_RESTART) == 0) {
 		end_crash(trace, event->node, event->at_ns);
 		if (in_window) {
 			add_mark(trace, event, SPACE_TIME_RESTART);
@@ -427,7 +429,7 @@ static void fault(struct trace_figure *trace, const struct trace_event *event, b
 /* Adds all faults without marks of their own. Their lifelines are set at the end. */
 static void befalls(struct trace_figure *trace, const struct trace_event *event)
 {
-	if (trace->focuses && strncmp(event->text, "rule ", 5) == 0) {
+	if (trace->focuses && text_begins(event->text, MARKER_RULE)) {
 		return; /* a rule shows in its messages */
 	}
 	struct space_time_fault *fault = ADD(trace, faults);
@@ -446,7 +448,8 @@ static void on_event(void *context, const struct trace_event *event)
 	} else if (at_node && event->what == TRACE_FAULT) {
 		fault(trace, event, in_window);
 	}
-	if (event->what == TRACE_FAULT && strcmp(event->text, "crash") != 0 && strcmp(event->text, "restart") != 0) {
+	if (event->what == TRACE_FAULT && strcmp(event->text, MARKER_CRASH) != 0 &&
+		strcmp(event->text, MARKER_RESTART) != 0) {
 		befalls(trace, event);
 	}
 	if (event->what == TRACE_VIOLATED && strcmp(event->text, "agreement") == 0) {
@@ -483,7 +486,7 @@ static void on_event(void *context, const struct trace_event *event)
 		}
 		break;
 	case TRACE_TIMER:
-		if (strcmp(event->text, "client timeout") == 0) {
+		if (strcmp(event->text, trace_client_timeout) == 0) {
 			trace->lives[event->node].expired_ns = event->at_ns;
 		} else if (strstr(event->text, "timeout") != NULL) {
 			add_mark(trace, event, SPACE_TIME_TIMEOUT);

@@ -1,6 +1,7 @@
 #include "why_events.h"
 
 #include "base/memory.h"
+#include "base/marker_words.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -8,7 +9,8 @@
 #define SHOWN_MAX 8 /* of each sort, between two steps */
 
 /* The last words of the events that begin and end a fault. */
-static const char *const pairs[][2] = {{"crash", "restart"}, {"pause", "resume"}, {"begins", "ends"}, {"down", "up"}};
+static const char *const pairs[][2] = {{MARKER_CRASH, MARKER_RESTART}, {MARKER_PAUSE, MARKER_RESUME},
+	{MARKER_BEGINS, MARKER_ENDS}, {MARKER_DOWN, MARKER_UP}};
 
 static void pair_fault(const struct run_events *events, struct run_event *fault)
 {

@@ -4,6 +4,8 @@
 #include "workloads/app.h"
 #include "workloads/decision_listener.h"
 
+#include "base/memory.h"
+#include "base/note_list.h"
 #include "base/text.h"
 
 #include <inttypes.h>
@@ -95,13 +97,29 @@ static void print_violation(const struct trace_text *text, const struct trace_ev
 	fprintf(text->out, "%s, with %s, at %s %" PRIu64 ": ", event->text, peer,
 		event->of_clients ? "transaction" : instance_word(&text->run), event->instance);
 	fputs(event->detail, text->out);
-	if (strcmp(event->text, "agreement") == 0 && strstr(event->detail, "digest ") == NULL) {
+	if (strcmp(event->text, "agreement") == 0 && !event->shows_values) {
 		fprintf(text->out, " (digests %04x and %04x)", (unsigned)(event->view >> 48), (unsigned)(event->digest >> 48));
 	}
 	if (event->broken_ns != event->at_ns) {
 		fprintf(text->out, " (at %" PRId64 ".%06" PRId64 " ms; found later)", event->broken_ns / SIM_MS,
 			event->broken_ns % SIM_MS);
 	}
+}
+
+char *trace_conflict_headline(const struct trace_run *run, const struct trace_event *event)
+{
+	static const char *const conflicts[][2] = {
+		{"log-matching", "hold different entries"}, {"agreement", "have decided on different batches"}};
+	if (event->what != TRACE_VIOLATED || event->of_clients || event->peer == event->node) {
+		return NULL;
+	}
+	for (size_t i = 0; i < sizeof(conflicts) / sizeof(conflicts[0]); i++) {
+		if (strcmp(event->text, conflicts[i][0]) == 0) {
+			return memory_copy_text(PHRASE("Validators %u and %u %s at %s %" PRIu64 ", which violates %s", event->node,
+				event->peer, conflicts[i][1], instance_word(run), event->instance, event->text));
+		}
+	}
+	return NULL;
 }
 
 static void print_slot(const struct graph_event *slot, FILE *out)

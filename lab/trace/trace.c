@@ -274,6 +274,7 @@ static void check_violations(struct trace *trace)
 				EVENT(TRACE_VIOLATED, violation->node_a, violation->node_b, .text = violation->invariant,
 					.instance = violation->instance, .view = violation->value_a, .digest = violation->value_b,
 					.broken_ns = is_continued ? trace->continued_ns : violation->at, .detail = detail,
+					.shows_values = violation->detail != NULL && strstr(violation->detail, "value_") != NULL,
 					.of_clients = violation->transaction));
 		}
 	}

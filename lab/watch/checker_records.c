@@ -137,7 +137,6 @@ static void describe_violation(const struct lab *lab, const struct violation *fi
 {
 	uint32_t before = first->transaction ? lab->world.n_validators : 0;
 	const char *c = first->transaction ? "c" : "";
-	/* `synod explore` tells violations apart by the words before " broken at". */
 	size_t n = (size_t)snprintf(out, size, "%s broken at %.9g s at %s%s %s%u", first->invariant,
 		sim_time_to_s(first->at), first->transaction ? "client" : "validator",
 		first->node_a != first->node_b ? "s" : "", c, first->node_a - before);
@@ -216,6 +215,7 @@ void watch_conclude(struct lab *lab)
 		return; /* slow, not unsafe: the verdict stays the same */
 	}
 	lab->ending.verdict = VERDICT_UNSAFE;
+	snprintf(lab->ending.broken, sizeof(lab->ending.broken), "%s", first->invariant);
 	describe_violation(lab, first, lab->ending.verdict_reason, sizeof(lab->ending.verdict_reason));
 }
 

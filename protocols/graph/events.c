@@ -2,6 +2,7 @@
 #include "lua/values.h"
 
 #include "base/memory.h"
+#include "base/marker_words.h"
 
 #define LISTED_MAX 16 /* parents; more of them are only counted */
 
@@ -94,7 +95,7 @@ bool protocol_tell_block(const struct protocol *protocol, const struct message *
 bool protocol_is_upkeep(const struct protocol *protocol, const struct message *message, const char *reason)
 {
 	static const char *const actions[] = {
-		"-> request ", "-> repeat the header", "-> resend reply", "-> send the certificate"};
+		MARKER_REQUEST, MARKER_REPEAT_HEADER, MARKER_RESEND_REPLY, MARKER_SEND_CERTIFICATE};
 	if (!protocol_has_graph(protocol)) {
 		return false;
 	}

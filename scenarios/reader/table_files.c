@@ -1,6 +1,8 @@
 #include "table_files.h"
 
 #include "base/file_digest.h"
+#include "base/marker_words.h"
+#include "base/text_ends.h"
 #include "input_digests.h"
 #include "tables/csv.h"
 #include "tables/take_columns.h"
@@ -201,7 +203,7 @@ static bool refuse_file(struct reader *reader, const struct tree *name, const st
 {
 	const bool may_be_builtin = param->kind == PARAM_MATRIX && param->builtin != NULL &&
 		strchr(name->text, '.') == NULL;
-	const char *between = strncmp(error, "line ", 5) == 0 ? "has an error in " : "";
+	const char *between = text_begins(error, MARKER_LINE) ? "has an error in " : "";
 	diagnostics_error(reader->diagnostics, name->place, "%s: `%s`%s %s%s", path_text(path).text,
 		excerpt(name->text).text, may_be_builtin ? " is not a built-in matrix, and the file of this name" : "", between,
 		error);

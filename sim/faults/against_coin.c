@@ -5,6 +5,7 @@
 
 #include "engine/gossip.h"
 #include "sim/message_format.h"
+#include "base/marker_words.h"
 
 #define KINDS 256
 
@@ -169,8 +170,8 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	fault_watch_coins(world, &state->watcher);
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &state->settings->common,
-			.begins = "against-coin begins",
-			.ends = "against-coin ends",
+			.begins = "against-coin " MARKER_BEGINS,
+			.ends = "against-coin " MARKER_ENDS,
 			.change = change,
 			.state = state,
 			.early = true,

@@ -7,6 +7,7 @@
  * The adversary learns of a leader when the leader itself does. A protocol that elects its leaders in retrospect gives it
  * this knowledge too late. Source: [miller2016]. */
 #include "fault_common.h"
+#include "base/marker_words.h"
 
 enum asynchrony_schedule { AGAINST_LEADERS, AT_RANDOM };
 
@@ -169,8 +170,8 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	world_add_windowed_shaper(world, &state->shaper);
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &state->settings->common,
-			.begins = "asynchrony begins",
-			.ends = "asynchrony ends",
+			.begins = "asynchrony " MARKER_BEGINS,
+			.ends = "asynchrony " MARKER_ENDS,
 			.change = change,
 			.state = state,
 			.early = true});

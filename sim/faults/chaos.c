@@ -13,6 +13,7 @@
 #include "fault_common.h"
 
 #include "sim/message_format.h"
+#include "base/marker_words.h"
 
 enum chaos_unit { PER_VIEW, PER_INSTANCE, PER_MESSAGE };
 
@@ -494,8 +495,8 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	world_add_windowed_shaper(world, &chaos->shaper);
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &fault->common,
-			.begins = "chaos begins",
-			.ends = "chaos ends",
+			.begins = "chaos " MARKER_BEGINS,
+			.ends = "chaos " MARKER_ENDS,
 			.change = change,
 			.state = chaos,
 			.early = true});

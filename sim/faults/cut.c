@@ -5,6 +5,7 @@
  * so that a message in flight is lost when its link is cut. A cut stores a mark for each node instead of a
  * matrix. */
 #include "fault_common.h"
+#include "base/marker_words.h"
 
 struct cut {
 	/* Flapping: down for `down_ns` in each `period_ns` since from_ns. 0: no flapping. */
@@ -190,8 +191,8 @@ static void partition_schedule(struct world *world, const void *settings, uint32
 		}
 	}
 	struct fault_window window = {.common = &partition->common,
-		.begins = "partition begins",
-		.ends = "partition ends",
+		.begins = "partition " MARKER_BEGINS,
+		.ends = "partition " MARKER_ENDS,
 		.change = cut_change,
 		.state = cut,
 		.links = !partition->by_view,
@@ -281,8 +282,8 @@ static void cut_schedule(struct world *world, const void *settings, uint32_t ind
 	const struct fault_cut *cut = settings;
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &cut->common,
-			.begins = "cut begins",
-			.ends = "cut ends",
+			.begins = "cut " MARKER_BEGINS,
+			.ends = "cut " MARKER_ENDS,
 			.change = way_change,
 			.state = way_create(world, index, NULL, &cut->from, &cut->to),
 			.links = true,
@@ -357,7 +358,7 @@ static void flap_turns(struct world *world, void *context, uint64_t down)
 	if (world->now == settings->common.from_ns) {
 		return; /* the window reports its own beginning and end */
 	}
-	fault_tell(world, NODE_NONE, down ? "flap down" : "flap up");
+	fault_tell(world, NODE_NONE, down ? MARKER_FLAP MARKER_DOWN : MARKER_FLAP MARKER_UP);
 	if (down) {
 		world->ops->fault_began(world);
 	} else {
@@ -380,8 +381,8 @@ static void flap_schedule(struct world *world, const void *settings, uint32_t in
 	cut->period_ns = sim_time_add(flap->down_ns, flap->up_ns);
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &flap->common,
-			.begins = "flap begins",
-			.ends = "flap ends",
+			.begins = "flap " MARKER_BEGINS,
+			.ends = "flap " MARKER_ENDS,
 			.nodes = flap->nodes.given ? &flap->nodes : NULL,
 			.change = way_change,
 			.state = flapping->way,
@@ -472,8 +473,8 @@ static void isolate_schedule(struct world *world, const void *settings, uint32_t
 {
 	const struct fault_isolate *isolate = settings;
 	struct fault_window window = {.common = &isolate->common,
-		.begins = "isolate begins",
-		.ends = "isolate ends",
+		.begins = "isolate " MARKER_BEGINS,
+		.ends = "isolate " MARKER_ENDS,
 		.nodes = &isolate->nodes,
 		.links = true};
 	if (isolate->follow) {

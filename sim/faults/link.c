@@ -2,6 +2,7 @@
  * All are shapers at the sender that are active only during their window. */
 #include "fault_common.h"
 #include "sim/delay.h"
+#include "base/marker_words.h"
 
 enum { MARK_FROM = 1, MARK_TO = 2 };
 
@@ -175,7 +176,7 @@ static void slow_schedule(struct world *world, const void *settings, uint32_t in
 	state->from = &slow->from;
 	state->to = &slow->to;
 	state->clients = true; /* a gateway's messages use its validator's links */
-	link_schedule(world, &slow->common, state, "slow-link begins", "slow-link ends");
+	link_schedule(world, &slow->common, state, "slow-link " MARKER_BEGINS, "slow-link " MARKER_ENDS);
 }
 
 static void slow_draw(struct drawing *drawing)
@@ -226,7 +227,7 @@ static void duplicate_schedule(struct world *world, const void *settings, uint32
 	const struct fault_duplicate *duplicate = settings;
 	struct link_state *state = link_create(world, settings, index, duplicate_shape);
 	state->clients = duplicate->among == 1;
-	link_schedule(world, &duplicate->common, state, "duplicate begins", "duplicate ends");
+	link_schedule(world, &duplicate->common, state, "duplicate " MARKER_BEGINS, "duplicate " MARKER_ENDS);
 }
 
 /* Few copies, since a validator may answer each of them. */
@@ -283,7 +284,7 @@ static void reorder_schedule(struct world *world, const void *settings, uint32_t
 	struct link_state *state = link_create(world, settings, index, reorder_shape);
 	state->shaper.foresee = reorder_foresee;
 	state->clients = reorder->among == 1;
-	link_schedule(world, &reorder->common, state, "reorder begins", "reorder ends");
+	link_schedule(world, &reorder->common, state, "reorder " MARKER_BEGINS, "reorder " MARKER_ENDS);
 }
 
 const struct fault fault_reorder = {
@@ -343,7 +344,7 @@ static void stabilise_schedule(struct world *world, const void *settings, uint32
 			&(struct loss_window){
 				0, stabilise->common.until_ns, stabilise->loss, true, false, &world->faults_acted[index]});
 	}
-	link_schedule(world, &stabilise->common, state, "not stable", "stable");
+	link_schedule(world, &stabilise->common, state, MARKER_UNSTABLE, MARKER_STABLE);
 }
 
 static void stabilise_draw(struct drawing *drawing)

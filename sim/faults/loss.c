@@ -1,5 +1,6 @@
 /* Loss and corruption, which affect each copy with a probability at its arrival. */
 #include "fault_common.h"
+#include "base/marker_words.h"
 
 #define PARAMS(what) \
 	{ \
@@ -60,8 +61,8 @@ static void schedule(struct world *world, const struct fault_loss *settings, uin
 			settings->among == 1, corrupts, &world->faults_acted[index]});
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &settings->common,
-			.begins = corrupts ? "corrupt begins" : "loss begins",
-			.ends = corrupts ? "corrupt ends" : "loss ends",
+			.begins = corrupts ? "corrupt " MARKER_BEGINS : "loss " MARKER_BEGINS,
+			.ends = corrupts ? "corrupt " MARKER_ENDS : "loss " MARKER_ENDS,
 			.change = change});
 }
 

@@ -4,6 +4,7 @@
 #include "sim/handover.h"
 #include "sim/mempool.h"
 #include "message_field_change.h"
+#include "base/marker_words.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -612,8 +613,8 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	}
 	state->shaper = (struct shaper){.shape = shape, .context = state, .foresee = foresee};
 	snprintf(state->by, sizeof(state->by), "by rule %u (faults.%u)", index, index);
-	snprintf(state->begins, sizeof(state->begins), "rule %u begins", index);
-	snprintf(state->ends, sizeof(state->ends), "rule %u ends", index);
+	snprintf(state->begins, sizeof(state->begins), MARKER_RULE "%u " MARKER_BEGINS, index);
+	snprintf(state->ends, sizeof(state->ends), MARKER_RULE "%u " MARKER_ENDS, index);
 	world_add_windowed_shaper(world, &state->shaper);
 	for (size_t i = 0; rule->action == RULE_REPLACE && i < rule->from.n; i++) {
 		world->nodes[rule->from.nodes[i]].byzantine = true;

@@ -1,5 +1,6 @@
 /* Steps: actions of a node at a time that the scenario sets. */
 #include "fault_common.h"
+#include "base/marker_words.h"
 
 static const char *const action_names[] = {"campaign", "propose", "transfer", "restart", "change-membership"};
 
@@ -110,8 +111,8 @@ void fault_restart_soon(struct world *world, uint32_t node, bool *acted)
 
 static void step_now(struct world *world, void *context, uint64_t index)
 {
-	static const char *const told[] = {
-		"step: campaign", "step: propose", "step: transfer", "step: restart", "step: change-membership"};
+	static const char *const told[] = {MARKER_STEP "campaign", MARKER_STEP "propose", MARKER_STEP "transfer",
+		MARKER_STEP MARKER_RESTART, MARKER_STEP "change-membership"};
 	static const char *const refused[] = {"can't campaign now", "can't propose now", "can't transfer now",
 		"can't restart now", "can't change-membership now"};
 	const struct fault_step *step = context;

@@ -8,7 +8,6 @@
 static const struct param regions_params[] = {
 	{PARAM(MATRIX, "matrix", struct latency_regions, matrix), .fallback = "aws", .builtin = regions_builtin,
 		.unit = "ms", .columns = "delay (ms, round trip)",
-		/* An error in scenarios/reader/params.c quotes this list, which it finds by ": aws (". */
 		.help = "matrix of the round-trip times between regions. Give a CSV file with times in ms, or one of these "
 				"built-in matrices, listed with their regions: aws (use1, usw2, euw1, euc1, apne1, apse1, apse2, "
 				"sae1), aws-bftsmart (usw2, euw1, sae1, apse2), azure (east-us, west-us, north-central-us, "

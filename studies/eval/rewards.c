@@ -5,6 +5,8 @@
 #include "tables/take_columns.h"
 #include "workloads/rewards.h"
 #include "workloads/rule_context.h"
+#include "base/marker_words.h"
+#include "base/text_ends.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -53,7 +55,7 @@ static bool read_merits(const struct evaluation *it, bool uses_quality, struct t
 	char note[TEXT_NOTES_BYTES], error[256];
 	settings->data = columns_take(it->arena, table, &request, note, error);
 	if (settings->data == NULL || !treasury_finish(settings, &shape, &param, error)) {
-		bool of_file = strcmp(param, "data") == 0, no_column = strncmp(error, "has no column", 13) == 0;
+		bool of_file = strcmp(param, "data") == 0, no_column = text_begins(error, MARKER_NO_COLUMN);
 		return table_input_fail(it->input, "%s%s %s%s", of_file ? "the file" : param, of_file ? "" : ":", error,
 			no_column ? "; or give the scores directly, in a column `score`" : "");
 	}

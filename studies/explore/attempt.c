@@ -119,11 +119,10 @@ void attempt_run(
 		attempt->failure = is_script ? 0 : failure_of(error); /* the errors of scripts quote what liars have sent */
 	}
 	if (attempt->verdict == VERDICT_UNSAFE) {
-		snprintf(attempt->broken, sizeof(attempt->broken), "%.*s", (int)strcspn(attempt->reason, " "), attempt->reason);
+		snprintf(attempt->broken, sizeof(attempt->broken), "%s", summary.broken);
 	} else if (leaves_behind) {
 		snprintf(attempt->broken, sizeof(attempt->broken), "totality");
-		const char *what = strstr(summary.verdict_reason, "validator ");
-		snprintf(attempt->reason, sizeof(attempt->reason), "%s", what != NULL ? what : summary.verdict_reason);
+		snprintf(attempt->reason, sizeof(attempt->reason), "%s", summary.behind);
 	} else if (attempt->verdict == VERDICT_LIMIT && !scenario_point(file, 0)->promises.progress) {
 		attempt->verdict = VERDICT_STALLED; /* it was safe so far, and need not end */
 	} else if (frame->heals && (attempt->verdict == VERDICT_STALLED || attempt->verdict == VERDICT_LIMIT)) {

@@ -4,6 +4,7 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
+#include "base/marker_words.h"
 #include "engine/fault.h"
 #include "engine/world.h"
 
@@ -120,7 +121,7 @@ static void note(void *context, const struct trace_event *event)
 				.kind = ANY, .from = UINT64_C(1) << event->node, .from_ns = event->at_ns, .fate.what = RESTARTS});
 	} else if (event->what == TRACE_FAULT && record->restarts && event->node < record->n_validators) {
 		struct copies sent = record->last_sent[event->node];
-		if (sent.from != 0 && sent.from_ns == event->at_ns && strcmp(event->text, "crash") == 0) {
+		if (sent.from != 0 && sent.from_ns == event->at_ns && strcmp(event->text, MARKER_CRASH) == 0) {
 			sent.to = 0;
 			sent.fate = (struct fate){.what = RESTARTS};
 			add(record, sent);

@@ -41,6 +41,8 @@ struct run_summary {
 	double kpis[KPIS_MAX]; /* in the order of schemas->kpis; NaN for failed runs */
 	enum verdict verdict;
 	char verdict_reason[256];
+	char broken[32];         /* the first invariant that an unsafe run has broken */
+	char behind[160];        /* the part of the reason that says which validator stays behind, or "" */
 	uint64_t range_findings; /* how the aggregator's guarantee failed: workloads/honest_range.h */
 	char digest[33];
 	char notes[NOTE_LIST_BYTES]; /* the column `notes` */

@@ -64,6 +64,7 @@ struct trace_event {
 	const char *text;
 	uint64_t view, instance, digest; /* of the reports */
 	const char *detail;              /* of a violation: what happened, in words */
+	bool shows_values;               /* the detail contains the values of the violation */
 	sim_time broken_ns;              /* when it happened, which may be earlier than it was found */
 	bool of_clients;                 /* it is between clients: `instance` is a transaction */
 	uint32_t n_transactions;         /* in the instance */
@@ -135,6 +136,9 @@ bool trace_wanted(const struct trace_filter *filter, const struct trace_event *e
 
 /* The text of a TRACE_VERDICT after which the run goes on, and gets a second verdict. */
 extern const char trace_continues[];
+/* The heading for a conflict between two validators, which the caller frees. It omits the digests, since they mean nothing to
+ * a reader. NULL: the event is no such conflict. */
+char *trace_conflict_headline(const struct trace_run *run, const struct trace_event *event);
 /* The name of every client's timer. */
 extern const char trace_client_timeout[];
 const char *trace_timer_name(const struct protocol *protocol, unsigned timer);

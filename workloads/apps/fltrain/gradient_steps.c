@@ -4,6 +4,7 @@
 #include "sampled_clients.h"
 
 #include "workloads/decision_listener.h"
+#include "base/marker_words.h"
 
 static struct value_step gradient_step(const struct outside *outside, const struct fl_nodes *training,
 	const struct version *version, uint32_t seat, const char *name, const float *values)
@@ -27,7 +28,7 @@ void trace_sent_gradient(const struct outside *outside, const struct fl_nodes *t
 	if (!steps_are_wanted(outside)) {
 		return;
 	}
-	struct value_step step = gradient_step(outside, training, version, seat, "attacked gradient", values);
+	struct value_step step = gradient_step(outside, training, version, seat, MARKER_ATTACKED " gradient", values);
 	step.is_routine = !training->attacked[seat];
 	if (step.of_client && step.is_routine) {
 		return; /* without attacks, sampled clients do not pass through this step */

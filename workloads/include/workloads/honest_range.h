@@ -99,6 +99,8 @@ bool range_tolerates(const struct range_watch *watch, uint32_t n, enum range_par
 enum range_part range_blame(const struct range_watch *watch, uint32_t n, uint32_t k, bool has_scorer);
 /* Completes "the aggregator tolerates attackers that". "": it tolerates none. NULL: its tolerance is unknown. */
 const char *range_tolerance_words(const struct range_watch *watch);
+/* Does the aggregator tolerate as many attackers as `aggregator.faulty` says? */
+bool range_tolerates_faulty(const struct range_watch *watch);
 /* Has range_judge found this cause? */
 bool range_has_found(const struct range_watch *watch, enum range_part cause);
 
