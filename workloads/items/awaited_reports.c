@@ -119,9 +119,25 @@ static bool may_excuse(const struct application *application)
 	return application->awaited != NULL && application->settings.n_participants == application->settings.n_validators;
 }
 
+static void count_down(struct application *application, uint64_t item, const bool *is_up)
+{
+	uint32_t n = 0;
+	for (uint32_t i = 0; i < application->settings.n_validators; i++) {
+		n += !is_up[i];
+	}
+	if (n != awaited_n_down(application, item)) {
+		struct down_change *change = arena_new(application->arena, struct down_change);
+		*change = (struct down_change){application->down, item, n};
+		application->down = change;
+	}
+}
+
 void awaited_see_arrival(struct application *application, uint64_t item, const bool *is_up)
 {
 	struct awaited *own = application->awaited;
+	if (application->settings.auto_faulty) {
+		count_down(application, item, is_up);
+	}
 	if (!may_excuse(application) || item < own->n_begun) {
 		return;
 	}
@@ -140,24 +156,22 @@ void awaited_see_arrival(struct application *application, uint64_t item, const b
 	}
 }
 
-static struct item_absences known_absences(const struct application *application, uint64_t item)
+const struct excused *awaited_excused(const struct application *application, uint64_t item)
 {
 	const struct awaited *own = application->awaited;
 	if (own == NULL || item < own->n_begun || item - own->n_begun >= own->n_items) {
-		return (struct item_absences){0};
+		return NULL;
 	}
-	return own->items[item - own->n_begun];
-}
-
-const struct excused *awaited_excused(const struct application *application, uint64_t item)
-{
-	return known_absences(application, item).excused;
+	return own->items[item - own->n_begun].excused;
 }
 
 uint32_t awaited_n_down(const struct application *application, uint64_t item)
 {
-	const struct excused *down = known_absences(application, item).down;
-	return down == NULL ? 0 : down->n;
+	const struct down_change *change = application->down;
+	while (change != NULL && change->item > item) {
+		change = change->earlier;
+	}
+	return change == NULL ? 0 : change->n;
 }
 
 struct quorum application_awaited(const struct application *application, uint64_t item)

@@ -85,6 +85,7 @@ TEST(only_crashes_lower_the_automatic_f_beyond_a_third)
 				   "faults: [{kind: slow-link, from_nodes: [6, 7, 8, 9], delay: 5 s}]\n"),
 		"completed", "decided = 0");
 	assert_reports(run("raft", "", "aggregator: trimmed-mean\n" CRASH("[6, 7, 8, 9]")), 6, "latency_max_s < .1");
+	assert_reports(run("raft", ", quorum: n", "aggregator: krum\n" CRASH("[3, 5, 7, 9]")), 6, "latency_p50_s > 2");
 }
 
 /* Bulyan needs 4f + 3 reports, so ten allow f = 1. */
