@@ -4,9 +4,9 @@
  * score or a decision. A label that is misread would silently change all these measurements, so doubts are errors. */
 #include "source_reader.h"
 
+#include "base/text_wrap.h"
 #include "tables/csv.h"
 #include "tables/take_columns.h"
-#include "workloads/readings_outline.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -15,136 +15,7 @@
 #include <strings.h>
 
 #define KEY "fault_labels"
-#define FAULT_CODE_MAX 255 /* codes may be the bits of a byte */
-
-/* What one column of labels has shown so far. Rows count from 1, and 0 stands for none. */
-struct label_column {
-	size_t column;
-	size_t sound_row; /* its first label of a sound report */
-	size_t flag_row;  /* its first label such as 1 or `true` */
-	size_t name_row;  /* its first name of a kind of fault */
-};
-
-/* --- Columns --- */
-
-/* Is `name` the first or the last word of `heading`, as `a` is in `label_a` and `a_fault`? */
-static bool mentions(const char *heading, const char *name)
-{
-	static const char separators[] = "_-. :";
-	const size_t n = strlen(name), length = strlen(heading);
-	if (n == 0 || n >= length) {
-		return false;
-	}
-	const bool begins = strncmp(heading, name, n) == 0 && strchr(separators, heading[n]) != NULL;
-	return begins || (strcmp(heading + length - n, name) == 0 && strchr(separators, heading[length - n - 1]) != NULL);
-}
-
-static bool is_about(const struct csv_table *table, size_t labels, size_t reports)
-{
-	return mentions(table_column(table, labels).stem, table_column(table, reports).stem);
-}
-
-static bool has_label_word(const struct csv_table *table, size_t column)
-{
-	const struct heading heading = table_heading(table, column);
-	return heading_has_word(&heading, WORDS_FAULT_LABEL);
-}
-
-bool readings_may_label_faults(const struct csv_table *table, size_t column, const struct column_profile *profile)
-{
-	const bool has_codes = profile->whole && profile->low >= -1 && profile->high <= FAULT_CODE_MAX;
-	return (profile->content == CONTENT_NAMES || (profile->content == CONTENT_NUMBERS && has_codes)) &&
-		has_label_word(table, column);
-}
-
-/* Among votes, a heading such as `svm_label` is a source like `knn`. Among measurements, it cannot be one. */
-static bool accompanies(const struct source_reader *own, size_t column, const size_t *others, size_t n_others)
-{
-	const struct csv_table *table = own->reader->table;
-	const struct heading heading = table_heading(table, column);
-	bool does = heading_has_only(&heading, WORDS_FAULT_LABEL "|" WORDS_BESIDE_FAULT_LABEL);
-	for (size_t i = 0; i < n_others && !does; i++) {
-		const struct column_profile *other = &own->reader->profiles[others[i]];
-		const bool may_be_vote = other->whole && other->low >= -1 && other->high <= FEW_VALUES_MAX;
-		does = (other->content == CONTENT_NUMBERS && !may_be_vote) || is_about(table, column, others[i]);
-	}
-	return does;
-}
-
-void labels_leave_out_unnamed(struct source_reader *own)
-{
-	struct table_reader *reader = own->reader;
-	const struct csv_table *table = reader->table;
-	size_t *plain = arena_array(&reader->scratch, size_t, own->n_columns), n_plain = 0;
-	for (size_t i = 0; i < own->n_columns; i++) {
-		plain[n_plain] = own->reports[i];
-		n_plain += !has_label_word(table, own->reports[i]);
-	}
-	if (n_plain == 0) {
-		return; /* the sources may be annotators, such as `label_1` and `label_2` */
-	}
-	const char **names = arena_array(&reader->scratch, const char *, own->n_columns);
-	size_t n_kept = 0, n_names = 0;
-	for (size_t i = 0; i < own->n_columns; i++) {
-		const size_t column = own->reports[i];
-		if (readings_may_label_faults(table, column, &reader->profiles[column]) &&
-			accompanies(own, column, plain, n_plain)) {
-			reader->use.columns[column] = (struct column_use){.reason = "it seems to hold labels"};
-			reader->used[column] = true;
-			names[n_names++] = table->column_names[column];
-		} else {
-			own->reports[n_kept++] = column;
-		}
-	}
-	own->n_columns = n_kept;
-	if (n_names > 0 && reader->keys->fault_labels.n == 0) {
-		reader_note(reader,
-			"ignoring columns that look like labels, unless you list them in `sources`: %s. If they say which reports "
-			"were faulty, list them in `" KEY "`",
-			reader_some_names(names, n_names).text);
-	}
-}
-
-bool labels_take_columns(struct source_reader *own)
-{
-	struct table_reader *reader = own->reader;
-	const struct name_list *names = &reader->keys->fault_labels;
-	own->labels = names->n == 0 ? NULL : arena_array(&reader->scratch, struct label_column, names->n);
-	for (size_t i = 0; i < names->n; i++) {
-		if (!reader_take(reader, KEY, names->names[i], &own->labels[i].column)) {
-			return false;
-		}
-		reader_use(reader, own->labels[i].column, ROLE_FAULT_LABEL);
-	}
-	return true;
-}
-
-bool labels_check_columns(const struct source_reader *own)
-{
-	struct table_reader *reader = own->reader;
-	const struct csv_table *table = reader->table;
-	const size_t n = reader->keys->fault_labels.n;
-	if (n > 0 && n != own->n_columns) {
-		const char **names = arena_array(&reader->scratch, const char *, own->n_columns);
-		for (size_t i = 0; i < own->n_columns; i++) {
-			names[i] = table->column_names[own->reports[i]];
-		}
-		return reader_refuse(reader, KEY, "names %zu column%s, but needs one for each column of reports: %s", n,
-			n == 1 ? "" : "s", reader_some_names(names, own->n_columns).text);
-	}
-	for (size_t i = 0; i < n; i++) {
-		const size_t labels = own->labels[i].column;
-		for (size_t k = 0; k < n && !is_about(table, labels, own->reports[i]); k++) {
-			if (is_about(table, labels, own->reports[k])) {
-				return reader_refuse(reader, KEY,
-					"`%s` seems to belong to `%s`, but has the place of `%s`: list the labels in the order of the sources",
-					excerpt(table->column_names[labels]).text, excerpt(table->column_names[own->reports[k]]).text,
-					excerpt(table->column_names[own->reports[i]]).text);
-			}
-		}
-	}
-	return true;
-}
+#define NAMES_LISTED_BYTES 1000 /* in the account */
 
 /* --- Cells --- */
 
@@ -176,8 +47,7 @@ static enum label label_of(const struct csv_table *table, size_t row, size_t col
 	if (cell_is_one_of(text, WORDS_TRUE)) {
 		return LABEL_FLAG;
 	}
-	return strchr("0123456789+-.?#", *text) != NULL || cell_is_one_of(text, WORDS_UNDECIDED) ? LABEL_UNKNOWN
-																							 : LABEL_NAME;
+	return label_is_doubtful(text) ? LABEL_UNKNOWN : LABEL_NAME;
 }
 
 /* Are two cells of a column the same number or the same word? */
@@ -232,6 +102,20 @@ static bool add_fault(struct table_reader *reader, struct label_column *labels, 
 			"Label the faulty reports either with numbers or `true`, or with the names of their faults");
 }
 
+static void count_name(struct source_reader *own, size_t row, size_t column)
+{
+	struct fault_names *faults = &own->faults;
+	struct arena *scratch = &own->reader->scratch;
+	const uint32_t n_known = faults->names.n;
+	const uint32_t name = name_index_add(&faults->names, csv_text(own->reader->table, row, column), scratch);
+	if (name == n_known) {
+		faults->uses = arena_grow(
+			scratch, faults->uses, sizeof(*faults->uses), n_known, n_known + 1, &faults->capacity);
+		faults->uses[name] = (struct fault_name){row, column};
+	}
+	faults->uses[name].n_cells++;
+}
+
 bool labels_read(struct source_reader *own, size_t row, size_t i, bool *is_faulty)
 {
 	struct table_reader *reader = own->reader;
@@ -249,26 +133,125 @@ bool labels_read(struct source_reader *own, size_t row, size_t i, bool *is_fault
 			row_place(table, row).text, excerpt(table->column_names[labels->column]).text,
 			quoted(table, row, labels->column).text);
 	}
+	if (label == LABEL_NAME) {
+		count_name(own, row, labels->column);
+	}
 	*is_faulty = label == LABEL_FLAG || label == LABEL_NAME;
 	return *is_faulty ? add_fault(reader, labels, row, label) : add_sound(reader, labels, row, label);
 }
 
 /* --- All reports --- */
 
-/* Quality flags, in which 1 means good, would be read backwards. A single broken source may have only faults, so the
- * columns are counted together. */
+/* Writes "`spike` (12), `stuck` (3)", and as many further names as fit. */
+static void list_names(const struct fault_names *faults, char *out, size_t size)
+{
+	*out = '\0';
+	for (uint32_t i = 0; i < faults->names.n; i++) {
+		if (strlen(out) > size / 2) {
+			text_append(out, size, " and %u more", faults->names.n - i);
+			return;
+		}
+		text_append(out, size, "%s`%.40s` (%zu)", i == 0 ? "" : ", ", excerpt(faults->names.names[i]).text,
+			faults->uses[i].n_cells);
+	}
+}
+
+/* The label of sound reports may first occur below a name, so the two are compared at the end. */
+static bool check_names(const struct source_reader *own)
+{
+	struct table_reader *reader = own->reader;
+	const struct csv_table *table = reader->table;
+	for (const struct label_column *labels = own->labels; labels < own->labels + own->n_columns; labels++) {
+		if (labels->sound_row == 0 || labels->name_row == 0) {
+			continue;
+		}
+		char room[32];
+		const char *sound = cell_name(table, labels->sound_row - 1, labels->column, room);
+		if (*sound == '0') {
+			return refuse_pair(reader, labels->column, labels->name_row - 1, labels->sound_row - 1,
+				"Write either numbers in this column, or `normal` and the names of faults");
+		}
+		for (uint32_t i = 0; i < own->faults.names.n; i++) {
+			const struct fault_name *use = &own->faults.uses[i];
+			if (label_misspells(own->faults.names.names[i], sound)) {
+				return reader_refuse(reader, KEY,
+					"%s, column `%s`: %s may be a misspelling of `%s`. Correct it, or give this fault another name",
+					row_place(table, use->row).text, excerpt(table->column_names[use->column]).text,
+					quoted(table, use->row, use->column).text, excerpt(sound).text);
+			}
+		}
+	}
+	return true;
+}
+
+/* Quality flags, in which 1 means good, would be read backwards. So would an unknown word for sound reports. */
 static bool check_majority(const struct source_reader *own)
 {
 	size_t n_faulty = 0;
 	for (size_t at = 0; at < own->n_values; at++) {
 		n_faulty += own->reader->data->is_faulty[at];
 	}
-	return 2 * n_faulty <= own->n_values ||
-		reader_refuse(own->reader, KEY,
-			"marks %zu of %zu reports as faulty, so it probably has another meaning, such as 1 for good. Invert the "
-			"labels in the table, so that sound reports have 0 and faulty ones have 1. In pandas, write "
-			"`frame[\"%s\"] != GOOD`, where GOOD is your label of sound reports",
-			n_faulty, own->n_values, excerpt(own->reader->table->column_names[own->labels[0].column]).text);
+	if (2 * n_faulty <= own->n_values) {
+		return true;
+	}
+	if (own->faults.names.n > 0) {
+		char names[200];
+		list_names(&own->faults, names, sizeof(names));
+		return reader_refuse(own->reader, KEY,
+			"marks %zu of %zu reports as faulty, because these unknown words count as names of faults: %s. Write "
+			"`normal` or `false` for a sound report",
+			n_faulty, own->n_values, names);
+	}
+	return reader_refuse(own->reader, KEY,
+		"marks %zu of %zu reports as faulty, so it probably has another meaning, such as 1 for good. Invert the "
+		"labels in the table, so that sound reports have 0 and faulty ones have 1. In pandas, write "
+		"`frame[\"%s\"] != GOOD`, where GOOD is your label of sound reports",
+		n_faulty, own->n_values, excerpt(own->reader->table->column_names[own->labels[0].column]).text);
+}
+
+/* One column of a wide table may be inverted too. However, a sensor that fails early and for good also has mostly faults,
+ * and no other key can describe it. A column is therefore refused only if `faulty_sources` could replace it. */
+static bool check_each_column(const struct source_reader *own, const bool *is_listed)
+{
+	struct table_reader *reader = own->reader;
+	size_t *n_reports = arena_array(&reader->scratch, size_t, own->n_columns);
+	size_t *n_faulty = arena_array(&reader->scratch, size_t, own->n_columns), n_doubtful = 0;
+	const char **doubtful = arena_array(&reader->scratch, const char *, own->n_columns);
+	for (size_t at = 0; at < own->n_values; at++) {
+		n_reports[reader->data->senders[at]]++;
+		n_faulty[reader->data->senders[at]] += reader->data->is_faulty[at];
+	}
+	for (size_t i = 0; i < own->n_columns; i++) {
+		const char *name = reader->table->column_names[own->labels[i].column];
+		if (is_listed[i] || 2 * n_faulty[i] <= n_reports[i]) {
+			continue;
+		}
+		if (n_faulty[i] == n_reports[i]) {
+			return reader_refuse(reader, KEY,
+				"`%s` marks all reports of `%s` as faulty, so it may have another meaning, such as 1 for good. Invert "
+				"this column, or list the source in `faulty_sources` if it really is broken",
+				excerpt(name).text, excerpt(own->sources.names[i]).text);
+		}
+		doubtful[n_doubtful++] = name;
+	}
+	if (n_doubtful > 0) {
+		reader_note(reader,
+			"most labels in %s mark a fault. If they mean the opposite, such as 1 for good, the metrics of detection "
+			"are wrong, so invert them",
+			reader_some_names(doubtful, n_doubtful).text);
+	}
+	return true;
+}
+
+static bool check_labels(const struct source_reader *own, const bool *is_listed)
+{
+	struct table_reader *reader = own->reader;
+	if (own->faults.names.n > 0) {
+		char line[NAMES_LISTED_BYTES] = "these words count as faults: ";
+		list_names(&own->faults, line + strlen(line), sizeof(line) - strlen(line));
+		reader->use.remark = arena_strdup(&reader->scratch, line);
+	}
+	return check_names(own) && check_majority(own) && (own->source != NO_COLUMN || check_each_column(own, is_listed));
 }
 
 /* In a wide table, a source is named like any other column. NO_NAME: there is no such source. */
@@ -306,7 +289,7 @@ bool labels_finish(struct source_reader *own)
 		return true;
 	}
 	bool *is_listed = arena_array(&reader->scratch, bool, own->sources.n);
-	if (!check_majority(own) || !mark_listed(own, is_listed)) {
+	if (!mark_listed(own, is_listed) || (own->labels != NULL && !check_labels(own, is_listed))) {
 		return false;
 	}
 	for (size_t at = 0; at < own->n_values; at++) {

@@ -22,6 +22,12 @@ bool item_rows_group(struct table_reader *reader, size_t item_column, bool row_i
 	if (item_column != NO_COLUMN && column_blurs_names(table, item_column, sentence)) {
 		return reader_refuse(reader, "item", "%s", sentence);
 	}
+	if (item_column != NO_COLUMN && reader->n_time == 0 && row_is_report && column_is_time(table, item_column)) {
+		reader_note(reader,
+			"`item` treats the times in `%s` as names, so the items arrive in the order of the file, and only equal "
+			"times form an item. To replay the times, name this column in `time` instead",
+			excerpt(table->column_names[item_column]).text);
+	}
 	uint32_t *last_row = arena_array(&reader->scratch, uint32_t, table->n_rows);
 	rows->first = arena_array(&reader->scratch, uint32_t, table->n_rows);
 	rows->next = arena_array(&reader->scratch, uint32_t, table->n_rows);

@@ -1,4 +1,4 @@
-/* The state of reading a table of sources, which source_table.c, fault_labels.c and truth_file.c share. */
+/* The state of reading a table of sources, which source_table.c shares with the files for labels and truths. */
 #ifndef READINGS_SOURCE_READER_H
 #define READINGS_SOURCE_READER_H
 
@@ -10,12 +10,33 @@ struct replaced {
 	uint32_t first_line;
 };
 
+#define FAULT_CODE_MAX 255 /* codes may be the bits of a byte */
+
+/* What one column of labels has shown so far. Rows count from 1, and 0 stands for none. */
+struct label_column {
+	size_t column;
+	size_t sound_row; /* its first label of a sound report */
+	size_t flag_row;  /* its first label such as 1 or `true` */
+	size_t name_row;  /* its first name of a kind of fault */
+};
+
+/* The labels that count as names of faults, in all columns. */
+struct fault_names {
+	struct name_index names;
+	struct fault_name {
+		size_t row, column; /* of its first cell */
+		size_t n_cells;
+	} * uses; /* by name */
+	size_t capacity;
+};
+
 struct source_reader {
 	struct table_reader *reader;
 	size_t item, source, truth;      /* columns */
 	size_t *reports, *claims, *ages; /* columns; claims and ages: NULL: none */
 	struct label_column *labels;     /* by column of reports; NULL: none */
-	size_t n_columns;                /* of reports */
+	struct fault_names faults;
+	size_t n_columns; /* of reports */
 	const struct heading_unit *second;
 	const char *true_source;               /* the name under `source` whose rows have the truth; NULL: none */
 	const struct heading_unit *truth_unit; /* from which it is converted; NULL: none */
@@ -37,16 +58,22 @@ double source_converted(const struct source_reader *own, double value, const str
 /* The later value counts, unless it is missing. */
 void source_replace(double *value, double later, uint32_t line, struct replaced *replaced);
 
-/* fault_labels.c. These functions return false after an error. The columns of labels are taken before those of the reports,
+/* label_columns.c. These functions return false after an error. The columns of labels are taken before those of the reports,
  * and checked after them. */
 bool labels_take_columns(struct source_reader *own);
 bool labels_check_columns(const struct source_reader *own);
 /* Removes the columns that look like labels from those that would be the sources by default. At least one column stays. */
 void labels_leave_out_unnamed(struct source_reader *own);
-/* Reads the label of the report in the i-th column of reports. */
+
+/* fault_labels.c. Reads the label of the report in the i-th column of reports. */
 bool labels_read(struct source_reader *own, size_t row, size_t i, bool *is_faulty);
 /* Checks the labels of all reports, and adds those of `faulty_sources`. */
 bool labels_finish(struct source_reader *own);
+
+/* label_words.c. Could a word that is no known label mean something else than a fault, as `not faulty` and `checked` do? */
+bool label_is_doubtful(const char *text);
+/* Is the text a likely misspelling of `sound`, the label of sound reports? */
+bool label_misspells(const char *text, const char *sound);
 
 /* The columns of the truth's file that tell the item of a row. Without any, the rows are in the order of the items. */
 struct truth_keys {
