@@ -46,8 +46,10 @@ static bool explain_worst(const struct value_story *value, long long run)
 	}
 	const char *largest = value->rank.is_corrupted ? "has the largest error of the corrupted items"
 												   : "has the largest error";
+	const char *farthest = value->has_labels ? "is farthest from the sound reports"
+											 : "is farthest from the honest senders";
 	printf("item %lld %s; `--item %lld` also shows its latency\n\n%s", value->item,
-		value->rank.has_truth ? largest : "is farthest from the honest senders", value->item, value->text);
+		value->rank.has_truth ? largest : farthest, value->item, value->text);
 	return true;
 }
 

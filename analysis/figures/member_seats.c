@@ -3,6 +3,7 @@
 #include "figure_job.h"
 
 #include "base/memory.h"
+#include "runs/study_keys.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -12,7 +13,8 @@
 #define BAND_SHARE 0.08    /* the height of the band above the rows, relative to theirs */
 
 enum { RUN, TIME, NODE, SEAT, ATTACKER, TOLERATED, COLUMNS };
-enum { COLOUR_HONEST = 0, COLOUR_ATTACKER = 4, COLOUR_BEYOND = 1 };
+enum { COLOUR_HONEST = 0, COLOUR_ATTACKER = 4, COLOUR_FAULTY = 2, COLOUR_BEYOND = 1 };
+enum member_kind { MEMBER_HONEST, MEMBER_ATTACKER, MEMBER_FAULTY };
 
 /* A run's rows of the table. */
 struct seated_run {
@@ -24,6 +26,7 @@ struct seats {
 	const struct block *block;
 	const struct table_schema *schema;
 	size_t columns[COLUMNS];
+	int faulty;               /* the column; -1: the study has no labels of faults */
 	struct seated_run *runs;  /* by row of the frame */
 	size_t shown[PANELS_MAX]; /* rows of the frame */
 	struct layout layout;
@@ -128,13 +131,26 @@ static void draw_boxes(struct plot *plot, size_t block, double low, double high,
 		high, fill);
 }
 
-static void draw_members(const struct seats *seats, const struct seated_run *run, bool of_attackers, struct plot *plot)
+static enum member_kind kind_of(const struct seats *seats, size_t row)
 {
-	const size_t block = plot_block(
-		plot, of_attackers ? "attacking members: from (s), to (s), node" : "honest members: from (s), to (s), node");
+	if (entry(seats, row, ATTACKER) != 0) {
+		return MEMBER_ATTACKER;
+	}
+	const bool is_faulty = seats->faulty >= 0 &&
+		block_number(seats->block, seats->schema, row, (size_t)seats->faulty) != 0;
+	return is_faulty ? MEMBER_FAULTY : MEMBER_HONEST;
+}
+
+static void draw_members(
+	const struct seats *seats, const struct seated_run *run, enum member_kind kind, struct plot *plot)
+{
+	static const char *const titles[] = {"honest members: from (s), to (s), node",
+		"attacking members: from (s), to (s), node", "faulty members: from (s), to (s), node"};
+	static const size_t colours[] = {COLOUR_HONEST, COLOUR_ATTACKER, COLOUR_FAULTY};
+	const size_t block = plot_block(plot, titles[kind]);
 	size_t n_periods = 0;
 	for (size_t i = 0; i < run->n_validators; i++) {
-		if ((entry(seats, run->first + i, ATTACKER) != 0) == of_attackers) {
+		if (kind_of(seats, run->first + i) == kind) {
 			n_periods += write_periods(seats, run, i, plot->data);
 		}
 	}
@@ -144,8 +160,8 @@ static void draw_members(const struct seats *seats, const struct seated_run *run
 	}
 	const double half = run->n_validators > SPACED_ROWS_MAX ? .5 : .35;
 	char fill[120];
-	snprintf(fill, sizeof(fill), "fc rgb colour(%zu) fs solid %g noborder",
-		plot_style(of_attackers ? COLOUR_ATTACKER : COLOUR_HONEST), of_attackers ? 1 : PLOT_PALE);
+	snprintf(fill, sizeof(fill), "fc rgb colour(%zu) fs solid %g noborder", plot_style(colours[kind]),
+		kind == MEMBER_HONEST ? PLOT_PALE : 1);
 	draw_boxes(plot, block, -half, half, fill);
 }
 
@@ -164,8 +180,11 @@ static void draw_run(const struct seats *seats, size_t p, struct plot *plot)
 			.y_max = n - .5 + band});
 	script_name_group(plot, plot->page.panels != NULL ? plot->page.panels->names[p] : "");
 	fprintf(plot->script, "unset grid\nset ytics 0, %g, %g\nplot NaN notitle", ceil(n / 10), n - 1);
-	draw_members(seats, run, false, plot);
-	draw_members(seats, run, true, plot);
+	draw_members(seats, run, MEMBER_HONEST, plot);
+	draw_members(seats, run, MEMBER_ATTACKER, plot);
+	if (seats->faulty >= 0) {
+		draw_members(seats, run, MEMBER_FAULTY, plot);
+	}
 	const size_t block = plot_block(plot, "beyond the bound: from (s), to (s), number of validators");
 	if (write_periods(seats, run, run->n_validators, plot->data) > 0) {
 		char fill[120];
@@ -212,7 +231,7 @@ static enum figure_outcome draw_page(
 	}
 	write_caption(seats, caption);
 	layout_title(&seats->layout, "seats over time", title, sizeof(title));
-	const struct page page = {.title = title,
+	struct page page = {.title = title,
 		.caption = caption,
 		.wide = panels->n > 1,
 		.columns = grid_columns(panels->n),
@@ -220,9 +239,15 @@ static enum figure_outcome draw_page(
 		.panels = panels->n > 1 ? panels : NULL,
 		.panel_pt = fmin(fmax(11 * n_most, PANEL_LOW_PT), 200),
 		.inner_x = true,
-		.n_legend = 3,
-		.legend = {{LEGEND_PALE_BAR, COLOUR_HONEST, "honest member"},
-			{LEGEND_AREA, COLOUR_ATTACKER, "attacking member"}, {LEGEND_BAR, COLOUR_BEYOND, "more attackers than f"}}};
+		.n_legend = 1,
+		.legend = {{LEGEND_PALE_BAR, COLOUR_HONEST, seats->faulty >= 0 ? "sound member" : "honest member"}}};
+	if (seats->faulty >= 0) {
+		page.legend[page.n_legend++] = (struct legend_item){LEGEND_AREA, COLOUR_FAULTY, "faulty member"};
+	}
+	if (!frame_speaks_of_faults(job->frame)) {
+		page.legend[page.n_legend++] = (struct legend_item){LEGEND_AREA, COLOUR_ATTACKER, "attacking member"};
+		page.legend[page.n_legend++] = (struct legend_item){LEGEND_BAR, COLOUR_BEYOND, "more attackers than f"};
+	}
 	struct plot plot;
 	if (!plot_begin(&plot, job->request, job->name, &page, error)) {
 		return FIGURE_FAILED;
@@ -270,6 +295,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		return job_refuse_table(
 			error, "the file has no table of members (scenario: `record: [membership]`, with the key `membership`)");
 	}
+	seats.faulty = frame_has_labels(job->frame) ? schema_find(seats.schema, "faulty") : -1;
 	double *fingerprints = job_quantity(job, NULL)->values;
 	seats.runs = memory_zeroed(job->frame->n_rows, sizeof(*seats.runs));
 	find_runs(&seats, job, fingerprints);

@@ -42,7 +42,7 @@ struct course {
 	struct figure_range honest, all; /* of the shown values, without and with the lies */
 	double end_s;
 	double usual_s[PANELS_MAX]; /* by panel: the median time between rows */
-	bool attacked, thinned, has_gaps;
+	bool attacked, thinned, has_gaps, has_truth;
 };
 
 static double cell(const struct course *course, size_t row, size_t column)
@@ -143,6 +143,7 @@ static void measure(struct course *course, struct span span, double usual_s)
 			widen(c < LIE_LOW ? &course->honest : &course->all, cell(course, i, c));
 		}
 		course->end_s = fmax(course->end_s, fmax(cell(course, i, TIME), cell(course, i, ACCEPTED)));
+		course->has_truth = course->has_truth || !isnan(cell(course, i, TRUTH));
 		course->attacked = course->attacked || cell(course, i, ATTACKED) > 0;
 	}
 	widen(&course->all, course->honest.low);
@@ -366,6 +367,22 @@ static struct report_words words_of(const struct course *course)
 		" Falsified reports are clipped to the axis."};
 }
 
+static void fill_legend(const struct course *course, struct page *page)
+{
+	const struct report_words words = words_of(course);
+	if (course->has_truth) {
+		page->legend[page->n_legend++] = (struct legend_item){LEGEND_STROKE, STYLE_TRUTH, "truth"};
+	}
+	page->legend[page->n_legend++] = (struct legend_item){LEGEND_STROKE, plot_style(COLOUR_HONEST), "decision"};
+	page->legend[page->n_legend++] = (struct legend_item){LEGEND_PALE_BAR, COLOUR_HONEST, words.good};
+	if (course->attacked || frame_has_labels(course->job->frame)) {
+		page->legend[page->n_legend++] = (struct legend_item){LEGEND_POINT, STYLE_LIE, words.bad};
+	}
+	if (course->attacked) {
+		page->legend[page->n_legend++] = (struct legend_item){LEGEND_PALE_BAR, COLOUR_ATTACK, "attack"};
+	}
+}
+
 static enum figure_outcome draw_page(const struct course *course, struct results_error *error)
 {
 	const struct axis *panels = &course->layout.axes[AXIS_PANEL];
@@ -390,7 +407,8 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 	text_append(caption, sizeof(caption), "%s", shades);
 	describe_runs(course, caption, sizeof(caption));
 	name_values(course, label, sizeof(label));
-	layout_title(&course->layout, "truth, reports and decisions", title, sizeof(title));
+	layout_title(&course->layout, course->has_truth ? "truth, reports and decisions" : "reports and decisions", title,
+		sizeof(title));
 	const size_t columns = panels->n > 3 ? 2 : 1;
 	struct page page = {.title = title,
 		.caption = caption,
@@ -402,13 +420,8 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 		.x_label = x_label,
 		.y_label = label,
 		.inner_x = panels->n % columns != 0,
-		.shared_y = true,
-		.n_legend = course->attacked || frame_has_labels(course->job->frame) ? 4 : 3,
-		.legend = {{LEGEND_STROKE, STYLE_TRUTH, "truth"}, {LEGEND_STROKE, plot_style(COLOUR_HONEST), "decision"},
-			{LEGEND_PALE_BAR, COLOUR_HONEST, words.good}, {LEGEND_POINT, STYLE_LIE, words.bad}}};
-	if (course->attacked) {
-		page.legend[page.n_legend++] = (struct legend_item){LEGEND_PALE_BAR, COLOUR_ATTACK, "attack"};
-	}
+		.shared_y = true};
+	fill_legend(course, &page);
 	if (course->faults.n > 0) {
 		page.legend[page.n_legend++] = (struct legend_item){LEGEND_SHADE, 0, "fault"};
 	}

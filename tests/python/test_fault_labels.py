@@ -149,9 +149,43 @@ class Tables(Case):
                               ("0 1 0  0 0", ["line 5", "an empty cell", "line 2 has `0`"]),
                               ("N N F N N N", ["line 4", "`F`", "line 2 has `N`"]),
                               ("1 1 0 1 1 0", ["marks 4 of 6 reports", "Invert"]),
-                              ("fine fine fine spike fine fine", ["marks 6 of 6 reports"])]:
+                              ("bien bien bien spike bien bien", ["marks 6 of 6 reports", "`bien` (5), `spike` (1)"]),
+                              ("helathy healthy healthy spike healthy healthy", ["line 2", "misspelling of `healthy`"]),
+                              ("good good god good good good", ["line 4", "`god` may be a misspelling"]),
+                              ("ok ok no_anomaly ok ok ok", ["`no_anomaly` is no known label"]),
+                              ("ok ok error-free ok ok ok", ["`error-free` is no known label"]),
+                              ("ok ok all_good ok ok ok", ["`all_good` is no known label"]),
+                              ("ok ok ok Reviewed ok ok", ["`Reviewed` is no known label"]),
+                              ("0 0 Infinity 0 0 0", ["line 4"]),
+                              ("0 0 later 0 0 0", ["line 4", "`later`", "line 2 has `0`"])]:
             with self.subTest(labels=labels):
                 self.refuses(SMALL.format(*labels.split(" ")), {"fault_labels": "state"}, *parts)
+
+    def test_names_of_faults_count_and_are_listed(self):
+        for one, other in [("no signal", "NOK"), ("not ok", "abnormal"), ("noise", "non-linear"), ("invalid", "*")]:
+            Path("t.csv").write_text(SMALL.format(one, "ok", "ok", "ok", one, other))
+            with self.subTest(one=one):
+                said = shell("synod new s --force --data t.csv --fault-labels state 2>&1")
+                self.assertIn(f"count as faults: `{one}` (2), `{other}` (1)", said)
+                self.assertIn("mark 3 of the 6", said)
+
+    def test_the_order_of_labels_is_checked_in_any_spelling(self):
+        rows = "\n1.5,1.6,1.7,0,0,1\n2.5,2.6,2.7,0,0,0\n"
+        for sources, labels in [("p,q,r", "Q_bad,P_bad,R_bad"), ("t01,t02,t03", "flag2,flag1,flag3"),
+                                ("temp_in,temp_out,temp_top", "outFault,inFault,topFault")]:
+            with self.subTest(labels=labels):
+                self.refuses(f"{sources},{labels}{rows}", {"fault_labels": labels.split(",")},
+                             f"seems to belong to `{sources.split(',')[1]}`")
+        Path("t.csv").write_text(f"t1,t2,t3,flag0,flag1,flag2{rows}")
+        run("t.csv", {"fault_labels": ["flag0", "flag1", "flag2"]})
+
+    def test_one_inverted_column_is_noticed(self):
+        text = "x,y,z,x_bad,y_bad,z_bad\n1.5,1.6,1.7,0,1,0\n2.5,2.6,2.7,0,1,0\n3.5,3.6,3.7,0,{},0\n"
+        keys = {"fault_labels": ["x_bad", "y_bad", "z_bad"]}
+        self.refuses(text.format(1), keys, "`y_bad` marks all reports of `y`", "`faulty_sources`")
+        run("t.csv", {**keys, "faulty_sources": ["y"]})
+        Path("t.csv").write_text(text.format(0))
+        self.assertIn("most labels in `y_bad`", shell("synod new s --data t.csv --fault-labels x_bad,y_bad,z_bad 2>&1"))
 
     def test_wrong_keys_are_refused(self):
         text = "x,y,z,x_bad,y_bad,z_bad\n1.5,1.6,1.7,0,0,1\n2.5,2.6,2.7,0,0,0\n"
@@ -173,6 +207,11 @@ class Tables(Case):
     def test_unnamed_labels_are_no_sources(self):
         for text, n_sources in [("x,y,z,label_x,isAnomaly\n.5,.6,.4,0,0\n.1,.2,.9,1,1\n", 3),
                                 ("x,y,fault_type\ncat,cat,none\ndog,cat,swap\ndog,dog,none\n", 2),
+                                ("p1,p2,anomaly1,anomaly2\n.5,.6,0,0\n.1,.2,0,1\n", 2),
+                                ("p1,p2,flag1,flag2\n1,0,0,0\n0,0,0,1\n", 2),
+                                ("x,y,x_failed,y_error\n.5,.6,0,0\n.1,.2,1,1\n", 2),
+                                ("x_err,y_err,z\n3,4,3.5\n0,1,0.5\n", 3),
+                                ("label1,label2,expert\n0,1,1\n1,1,0\n", 3),
                                 ("x,y,x_flag\n0,1,0\n1,1,1\n", 2),
                                 ("knn,svm_label,tree_label\n0,1,1\n1,1,0\n", 3),
                                 ("label_1,label_2,label\n0,1,1\n1,1,0\n", 3),
@@ -182,7 +221,69 @@ class Tables(Case):
                 self.assertEqual(run("t.csv", {}, scorer="none")["predictions"]["node"].nunique(), n_sources)
 
 
+class NewStudies(Case):
+    def test_labels_are_not_taken_for_a_target_without_a_hint(self):
+        table = random_reports(106).astype({"state": int})
+        columns = wide(table).rename(columns={f"{x}_fault": f"label_{x}" for x in SOURCES})
+        long = table.rename(columns={"item": "round", "source": "device", "state": "label"})
+        plants = pandas.DataFrame({"height": table["value"], "width": table["value"] % 3, "label": table["state"]})
+        for data, has_target, has_hint in [(long, False, True), (plants, True, False),
+                                           (columns[["p", "q", "t", "label_p", "label_q", "label_t"]], False, True),
+                                           (plants.assign(probe_id=table.index % 4), True, True)]:
+            data.to_csv("t.csv", index=False)
+            with self.subTest(columns=list(data)):
+                said = shell("synod new s --force --data t.csv 2>&1")
+                self.assertEqual(("--target" in said, "--fault-labels" in said), (has_target, has_hint))
+
+    def test_times_order_the_items_even_if_they_are_named_as_items(self):
+        table = random_reports(107, n_items=8)
+        table["item"] = pandas.Timestamp("2031-05-06") + pandas.to_timedelta(table["item"], unit="s")
+        table.rename(columns={"item": "seen"})[::-1].to_csv("t.csv", index=False)
+        for option in "", "--time seen", "--item seen":
+            shell(f"synod new s --force --data t.csv --source source --value value --fault-labels state {option}")
+            result = synod.run("s.yaml", {"record": ["readings"]})
+            with self.subTest(option=option):
+                first = result["readings"].query("run == 0")
+                self.assertEqual(list(first["time_s"]), list(range(8)))
+                self.assertTrue(first["line"].is_monotonic_decreasing)
+        with self.assertWarnsRegex(Warning, "name this column in `time`"):
+            run("t.csv", {"item": "seen", "fault_labels": "state"})
+
+    def test_reports_at_their_own_times_need_a_window(self):
+        Path("t.csv").write_text("time,source,value,state\n" + "".join(
+            f"{60 * item + at},{source},{item + at / 10},0\n" for item in range(4) for at, source in enumerate("xyz")))
+        command = "synod new s --data t.csv --fault-labels state --time time"
+        self.assertIn("--set workload.window", shell(f"! {command} 2>&1"))
+        self.assertIn("4 items with 12 reports", shell(f"{command} --set workload.window=1min 2>&1"))
+
+    def test_errors_name_both_columns_of_a_long_table(self):
+        Path("t.csv").write_text(SMALL.format(0, 0, 1, 0, 0, 0).replace("source,value", "who,level"))
+        for option in "", "--source who", "--value level":
+            with self.subTest(option=option):
+                said = shell(f"synod new s --data t.csv --item item --fault-labels state {option} 2>&1 || true")
+                self.assertIn("--source and --value", said)
+
+    def test_the_study_of_consensus_says_what_to_call(self):
+        with self.assertRaisesRegex(ValueError, "call synod.run"):
+            synod.study(wide(random_reports(108)), fault_labels=LABELS)
+
+
 class Outputs(Case):
+    def test_why_and_the_seats_show_what_is_faulty(self):
+        Path("t.csv").write_text("w,x,y,z,off,truth\n" + "5.1,5.2,4.9,4.8,90.5,5.0\n" * 60)
+        Path("s.yaml").write_text("protocol: pbft\naggregator: mean\nmembership: suspend\nrecord: [membership]\n"
+                                  "workload: {kind: readings, data: t.csv, faulty_sources: [off], quorum: n}\n")
+        story = shell("synod why s.yaml --worst")
+        self.assertRegex(story, r"off +90.5 +yes")
+        self.assertRegex(story, r"counted: +4 sound and 1 faulty reports")
+        self.assertRegex(story, r"cause: +Faulty reports were counted")
+        self.assertIn("; sound flagged", shell("COLUMNS=999 synod run s.yaml --set scorer=reputation"))
+        shell("synod run s.yaml -o s.h5 && synod plot s.h5 --kind seats -o seats.png")
+        script = Path("seats.gp").read_text()
+        self.assertIn("faulty member", script)
+        self.assertEqual(re.findall("attack|honest", story + re.sub("(?m)^#.*", "", script)), [])
+        self.assertRegex(Path("seats.dat").read_text(), r"faulty members.*\n\S+ \S+ 4\n")
+
     def test_a_new_study_shows_detection_and_speaks_of_faults(self):
         wide(random_reports(105)).to_csv("t.csv", index=False)
         shell(f"synod new s --data t.csv --fault-labels {','.join(LABELS)}")
@@ -192,6 +293,7 @@ class Outputs(Case):
         figures = {path.stem: path.read_text() for path in Path("all").glob("*.gp")}
         self.assertIn("recall (%)", figures["panels"])
         self.assertIn("faulty readings rejected", figures["roc"])
+        self.assertNotIn("label 'truth", figures["readings"])
         for name, text in {**figures, "table": table}.items():
             self.assertEqual(re.findall("attack|falsif", re.sub("(?m)^#.*", "", text)), [], name)
         self.assertIn("attackers_flagged", shell("synod run s.yaml --kpi 'faulty flagged' --json"))

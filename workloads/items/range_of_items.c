@@ -132,7 +132,8 @@ void range_tell_closing(const struct items_outside *items, const struct closing_
 	}
 	const struct details *details = item_state(items, (uint32_t)closing->item)->details;
 	struct told_decision told = {(uint32_t)closing->item, items->n_identities, items->dims, items->range,
-		.honest = details->honest, .fates = memory_zeroed(items->n_identities, sizeof(char *)),
+		.honest = details->honest, .is_faulty = details->is_faulty,
+		.fates = memory_zeroed(items->n_identities, sizeof(char *)),
 		.equivocates = memory_zeroed(items->n_identities, sizeof(bool))};
 	if (closing->outcome.decided) {
 		told.aggregate = items->dims == 1 ? &closing->outcome.value : closing->decision;

@@ -25,6 +25,7 @@ struct told_decision {
 	const bool *committee; /* by validator: it is a member; NULL: there is no committee */
 	uint32_t n_ballots, n_ballots_of_attackers;
 	bool attackers_score_falsely;
+	const bool *is_faulty; /* by validator: the data label its report as faulty; NULL: there are no labels */
 };
 
 /* Numbers on the way to an item's value. A step is told when it is computed, and so before any of its consequences.
