@@ -167,7 +167,6 @@ TEST(slow_workloads_complete_at_the_default_time)
 {
 	write_file("s.yaml", "validators: 4\nprotocol: pbft\nworkload: uptime\n");
 	expect_note("", "completed", true);
-	expect_note("", "each run ends after 600 s", true);
 	expect_note("--set workload=jobs", "is limit", false);
 	expect_note("--set workload.interval=1h", "is limit", true);
 	expect_mean("decided", "--set workload.websites=50", 1000, 0);
@@ -199,7 +198,7 @@ TEST(a_walk_names_the_keys_of_its_pace_and_its_end)
 	expect_note("--set stop.items=3", "workload.data.every", false);
 	expect_note("", "default `stop.time` ends the run by 1000 s", true);
 	expect_note("--set workload=requests", "default `stop.time` ends the run by 600 s", true);
-	expect_note("--set 'faults=[]'", "each run ends after 1000 s", true);
+	expect_note("--set 'faults=[]'", "`stop.time`", false);
 	expect_note("--set faults.0.until=1200s", "default `stop.time`", false);
 	expect_note("--set stop.time=5s", "default `stop.time`", false);
 	expect_note("--set faults.0.until=off", "default `stop.time`", false);
