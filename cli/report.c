@@ -1,6 +1,7 @@
 #include "command.h"
 #include "sweep_notes.h"
 
+#include "advice/advice.h"
 #include "analysis/report.h"
 #include "base/memory.h"
 #include "lab/kpi_list.h"
@@ -36,6 +37,21 @@ static char *columns_of(const char *path)
 	return names;
 }
 
+/* The notes that add something to the report's line of defaults. NULL: the file has no notes. The caller frees the text. */
+static char *notes_beside_defaults(const char *path)
+{
+	struct note_list list = {0};
+	const bool has_notes = notes_of_result(path, &list);
+	for (size_t i = list.n; i-- > 0;) {
+		if (words_have(list.all[i].record, REPEATS_LINE)) {
+			note_list_remove(&list, i);
+		}
+	}
+	char *lines = has_notes ? note_list_lines(&list, false) : NULL;
+	note_list_finish(&list);
+	return lines;
+}
+
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
 	for (size_t i = 0; i < values[OPTION_LINK].n; i++) {
@@ -56,9 +72,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	char **notes = memory_zeroed((size_t)n_arguments, sizeof(*notes));
 	char **columns = memory_zeroed((size_t)n_arguments, sizeof(*columns));
 	for (int i = 0; i < n_arguments; i++) {
-		struct note_list list = {0};
-		notes[i] = notes_of_result(arguments[i], &list) ? note_list_lines(&list, false) : NULL;
-		note_list_finish(&list);
+		notes[i] = notes_beside_defaults(arguments[i]);
 		columns[i] = columns_of(arguments[i]);
 	}
 	struct report_request request = {

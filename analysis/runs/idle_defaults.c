@@ -1,9 +1,11 @@
 /* See idle_defaults.h. The rules read only stored columns and settings, so a result file gets the same line as its run. */
 #include "idle_defaults.h"
 
+#include "analysis/acted_timers.h"
 #include "analysis/pivot.h"
 #include "base/note_list.h"
 #include "results/acted_keys.h"
+#include "results/stored_defaults.h"
 #include "study_keys.h"
 
 #include <stdlib.h>
@@ -12,8 +14,7 @@
 #define CHANGE_MIN .05  /* of the larger mean, as for the line of other KPIs */
 #define IN_FLIGHT_MIN 2 /* with fewer items in consensus at a time, even a window of 1 would hardly form batches */
 
-/* NaN: the file lacks the KPI. */
-static double number_at(const struct frame *frame, size_t row, const char *kpi)
+double run_number(const struct frame *frame, size_t row, const char *kpi)
 {
 	const int column = schema_find(frame->schema, kpi);
 	if (column < 0) {
@@ -27,6 +28,17 @@ static const char *text_at(const struct frame *frame, size_t row, const char *na
 {
 	const int column = schema_find_text(frame->schema, name);
 	return column < 0 ? "" : block_get(frame->runs, frame->schema, frame->row_at[row], (size_t)column).string;
+}
+
+double run_share(const struct frame *frame, size_t row, const char *key, const char *deed)
+{
+	const char *list = frame_acted_keys(frame, row);
+	for (struct acted_key acted; acted_key_next(&list, &acted);) {
+		if (strcmp(acted.key, key) == 0 && strcmp(acted.deed, deed) == 0) {
+			return acted.share;
+		}
+	}
+	return -1;
 }
 
 static bool sweeps(const struct frame *frame, const char *group)
@@ -59,11 +71,14 @@ struct study_aims study_aims_of(const struct frame *frame)
 	pivot_open(&points, &(struct pivot_request){frame, .keys = ALL_KEYS});
 	const bool errors_differ = changes(&points, "mae") || changes(&points, "accuracy");
 	const bool has_attacks = frame_highest(frame, "lies_from_s") >= 0;
+	const bool compares_errors = errors_differ || sweeps(frame, "aggregator") || sweeps(frame, "scorer");
 	const struct study_aims aims = {
-		.compares_errors = errors_differ || sweeps(frame, "aggregator") || sweeps(frame, "scorer"),
+		.compares_errors = compares_errors,
 		.compares_models = sweeps(frame, "predictor") || (errors_differ && !has_attacks),
-		.compares_costs = sweeps(frame, "protocol") || sweeps(frame, "validators") ||
+		/* More validators also make more reports, so such a sweep may be about the errors. */
+		.compares_costs = sweeps(frame, "protocol") || (sweeps(frame, "validators") && !compares_errors) ||
 			sweeps(frame, "workload.arrivals") || sweeps(frame, "workload.clients"),
+		.shows_corruption = !settings_tolerances_differ(frame->settings),
 	};
 	pivot_close(&points);
 	return aims;
@@ -78,7 +93,7 @@ struct judged_run {
 
 static double number_of(const struct judged_run *run, const char *kpi)
 {
-	return number_at(run->frame, run->row, kpi);
+	return run_number(run->frame, run->row, kpi);
 }
 
 static bool has_lies(const struct judged_run *run)
@@ -92,9 +107,23 @@ static bool has_judged_errors(const struct judged_run *run)
 	return has_lies(run) || number_of(run, "corruption_rate") > 0;
 }
 
+/* A rate of 0 means little without the error from which a decision is called corrupted. */
+static bool has_shown_corruption(const struct judged_run *run)
+{
+	return has_judged_errors(run) || (run->aims->shows_corruption && !isnan(number_of(run, "corruption_rate")));
+}
+
+/* A relative tolerance is the same whatever the data, so it surprises less than an automatic `max_error`. */
+static bool has_compared_corruption(const struct judged_run *run)
+{
+	return has_judged_errors(run) || (run->aims->compares_errors && has_shown_corruption(run));
+}
+
+/* A robust aggregator takes the gradients of unusual data for outliers, even without an attack. */
 static bool has_shaped_decisions(const struct judged_run *run)
 {
-	return run->aims->compares_errors || has_judged_errors(run);
+	return run->aims->compares_errors || has_judged_errors(run) ||
+		has_condition(run->frame, run->row, HAS_UNEQUAL_DATA);
 }
 
 static bool has_judged_reports(const struct judged_run *run)
@@ -122,34 +151,42 @@ static bool has_shaped_costs(const struct judged_run *run)
 	return run->aims->compares_costs || number_of(run, "overloaded") > 0;
 }
 
-/* By Little's law. */
+/* By Little's law. A run that neither predicts nor trains has no other results than its costs. */
 static bool has_pipelined(const struct judged_run *run)
 {
-	return has_shaped_costs(run) &&
-		number_of(run, "throughput_per_s") * number_of(run, "commit_mean_s") >= IN_FLIGHT_MIN;
+	const bool has_only_costs = isnan(number_of(run, "mae")) && isnan(number_of(run, "accuracy")) &&
+		isnan(number_of(run, "training_s"));
+	/* A validator that lags behind prolongs the commits, although no client waits for it. */
+	const double commit_s = number_of(run, "commit_mean_s"), latency_s = number_of(run, "latency_mean_s");
+	const double in_flight = number_of(run, "throughput_per_s") * (latency_s < commit_s ? latency_s : commit_s);
+	return (has_only_costs || has_shaped_costs(run)) && in_flight >= IN_FLIGHT_MIN;
 }
 
-/* The fraction of the latency that was spent waiting for the key; -1: the run does not list such a wait. */
-static double waited_share(const struct judged_run *run)
-{
-	const char *list = text_at(run->frame, run->row, "acted_keys");
-	for (struct acted_key acted; acted_key_next(&list, &acted);) {
-		if (strcmp(acted.key, run->key) == 0 && strcmp(acted.deed, DEED_WAITED) == 0) {
-			return acted.share;
-		}
-	}
-	return -1;
-}
-
-static bool is_recorded(const struct judged_run *run)
-{
-	return waited_share(run) >= 0;
-}
-
-/* A timeout that has expired is a part of the outage after a change of leader, however small its share of a long run is. */
 static bool has_prolonged_waits(const struct judged_run *run)
 {
-	return waited_share(run) >= CHANGE_MIN || (is_recorded(run) && number_of(run, "leader_changes") > 0);
+	return timer_has_acted(run->frame, run->row, run->key);
+}
+
+/* A run that has lost its quorum for good has a long outage too, but no timeout can end it. */
+static bool has_grown_timeouts(const struct judged_run *run)
+{
+	return run_share(run->frame, run->row, run->key, DEED_WAITED) >= 0 && has_left_leader(run->frame, run->row);
+}
+
+/* After the crash of a leader, a server that times out begins an election with or without a pre-vote. */
+static bool has_prevented_elections(const struct judged_run *run)
+{
+	if (run_share(run->frame, run->row, "protocol.election_timeout", DEED_SENT) < 0) {
+		return false;
+	}
+	return number_of(run, "leader_changes") == 0 || number_of(run, "messages_cut") > 0 ||
+		number_of(run, "messages_lost") > 0 || !has_condition(run->frame, run->row, IS_DISTURBED);
+}
+
+static bool has_met_slow_nodes(const struct judged_run *run)
+{
+	return has_condition(run->frame, run->row, COMPUTES_UNEVENLY) ||
+		run_share(run->frame, run->row, run->key, DEED_DISCARDED) > 0;
 }
 
 static const struct {
@@ -159,20 +196,25 @@ static const struct {
 	{"aggregator", has_shaped_decisions},
 	{"aggregator.faulty", has_shaped_decisions},
 	{"protocol.batch_delay", has_shaped_costs},
-	{"protocol.timeout_growth", is_recorded},
+	{"protocol.pre_vote", has_prevented_elections},
+	{"protocol.timeout_growth", has_grown_timeouts},
 	{"protocol.window", has_pipelined},
 	{"scorer", has_judged_reports},
 	{"scorer.threshold", has_judged_reports},
-	{"workload.client_timeout", has_prolonged_waits},
+	{"workload.client_timeout", has_prolonged_waits}, /* older files store it, but no list of timers */
 	{"workload.density_sd", has_tested_models},
-	{"workload.max_error", has_judged_errors},
-	{"workload.tolerance", has_judged_errors},
+	{"workload.max_error", has_shown_corruption},
+	{"workload.quorum", has_met_slow_nodes},
+	{"workload.tolerance", has_compared_corruption},
 	{"workload.volumetric", has_tested_models},
 };
 
 bool default_has_acted(const struct frame *frame, const struct study_aims *aims, size_t row, const char *key)
 {
 	const struct judged_run run = {frame, aims, row, key};
+	if (is_default_timer(frame, row, key)) {
+		return has_prolonged_waits(&run);
+	}
 	for (size_t i = 0; i < sizeof(rules) / sizeof(*rules); i++) {
 		if (strcmp(key, rules[i].key) == 0) {
 			return rules[i].has_acted(&run);

@@ -8,7 +8,13 @@
 /* Some defaults act in nearly every run, but shape only the results of a study that is about them. */
 struct study_aims {
 	bool compares_errors, compares_models, compares_costs;
+	bool shows_corruption; /* if the runs have this KPI */
 };
+
+/* NaN: the file lacks the KPI. */
+double run_number(const struct frame *frame, size_t row, const char *kpi);
+/* The share of a key's deed (results/acted_keys.h). -1: the run does not list this deed. */
+double run_share(const struct frame *frame, size_t row, const char *key, const char *deed);
 
 /* O(rows log rows). */
 struct study_aims study_aims_of(const struct frame *frame);

@@ -1,5 +1,5 @@
 /* Finds the defaults that belong to the experiment itself: the aggregator, the attacks' strengths, the
- * tolerated error, the batching of predictions and the clients' regions. */
+ * tolerated error, the timers, the batching of predictions and the clients' regions. */
 #ifndef LAB_UNSTATED_KEYS_H
 #define LAB_UNSTATED_KEYS_H
 

@@ -9,12 +9,13 @@ static const char waiting[] =
 	"  - {says: Cheap., that: latency_mean_s equal, margin: 5 %, where: [protocol=pbft], than: [protocol=none]}\n"
 	"  - {says: Chatty., that: messages higher, in: every run, where: [protocol=pbft], than: [protocol=none]}\n";
 
-/* Expects exactly these keys in the notes on defaults, in alphabetical order. */
+/* Expects exactly these keys in the notes on defaults, in alphabetical order. JSON has no line of defaults, so its notes also
+ * have the timers that a table names there. */
 static void expect_named(const char *options, const char *keys)
 {
 	char command[600], wanted[200];
 	snprintf(command, sizeof(command),
-		"$SYNOD run s.yaml -q %s >said 2>&1 && echo \"<$(grep -o 'he default `[a-z0-9_.]*` (' said | cut -d '`' -f 2 | sort | xargs)>\"",
+		"$SYNOD run s.yaml -q --json %s 2>said >/dev/null && echo \"<$(grep -o 'he default `[a-z0-9_.]*` (' said | cut -d '`' -f 2 | sort | xargs)>\"",
 		options);
 	snprintf(wanted, sizeof(wanted), "<%s>", keys);
 	expect(command, 0, wanted);
@@ -81,7 +82,8 @@ TEST(at_most_three_defaults_are_named)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: pbft\nstop: {items: 10}\nworkload: {kind: dimweight, quorum: n, arrivals: 0.1 /s}\n"
 		"faults: [{kind: crash, nodes: [0]}]\nscorer: {kind: mad}\nsweep: {protocol: [raft, pbft, qbft]}\n");
-	expect("$SYNOD run s.yaml -q --kpi mae,latency_mean_s,messages_per_item,availability | grep -o '% of the' | wc -l",
+	expect(
+		"$SYNOD run s.yaml -q --kpi mae,latency_mean_s,messages_per_item,availability --json 2>&1 | grep -o '% of the' | wc -l",
 		0, "3");
 }
 
@@ -139,7 +141,7 @@ TEST(the_timeout_is_blamed_only_if_a_quorum_remains)
 	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
 		char command[200];
 		snprintf(command, sizeof(command),
-			"$SYNOD run q.yaml --set 'faults=[{kind: %s, from: 2 s, lasts: 1.5 s}]' | xargs | grep 'note:.*view_timeout'",
+			"$SYNOD run q.yaml --set 'faults=[{kind: %s, from: 2 s, lasts: 1.5 s}]' --json 2>&1 >/dev/null | xargs | grep 'note:.*view_timeout'",
 			cases[i].fault);
 		expect(command, cases[i].status, NULL);
 	}
@@ -151,8 +153,10 @@ TEST(a_timeout_of_clients_is_named_only_if_the_proposer_lacked_the_request)
 	write_file("s.yaml",
 		"validators: 5\nworkload: {kind: requests, arrivals: 10 /s}\nstop: {time: 8 s}\n"
 		"faults: [{kind: crash, nodes: [0], from: 2 s}]\n");
-	expect("$SYNOD run s.yaml -q --set protocol=qbft >said 2>&1 && grep -c 'note: .*client_timeout' said", 1, "0\n");
-	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0, "waiting for the default `workload.client_timeout`");
+	expect(
+		"$SYNOD run s.yaml -q --set protocol=qbft >said 2>&1 && grep -c 'client_timeout` is [^;]*of the latency' said",
+		1, "0\n");
+	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0, "`workload.client_timeout` is 500 ms (");
 }
 
 TEST(the_computing_of_a_training_is_blamed_on_no_timer)
@@ -234,8 +238,8 @@ TEST(the_election_of_raft_is_not_blamed_on_the_timeout_of_clients)
 	write_file("s.yaml",
 		"validators: 5\nprotocol: raft\nnetwork: {latency: 10 ms}\nworkload: {kind: requests, arrivals: 20 /s}\n"
 		"stop: {time: 8 s}\nfaults: [{kind: crash, nodes: [0], from: 4 s}]\n");
-	only_first_says("--set 'faults=[{kind: loss, probability: 0.2, among: all}]'", "",
-		"waiting for the default `workload.client_timeout`");
+	only_first_says(
+		"--set 'faults=[{kind: loss, probability: 0.2, among: all}]'", "", "`workload.client_timeout` is 500 ms (");
 }
 
 /* The items of the minority wait for the end of the cut, while election timers and deadlines expire in vain. */
@@ -263,9 +267,9 @@ TEST(waits_of_the_warm_up_are_not_blamed)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: pbft\nworkload: {kind: requests, arrivals: 20 /s}\nstop: {time: 12 s}\n"
 		"faults: [{kind: crash, nodes: [0], from: 1 s}]\n");
-	only_first_says("", "--set warmup=5s", "of the latency was spent waiting");
+	only_first_says("", "--set warmup=5s", "% of the latency");
 	/* The automatic warm-up ends before the crash, so its waits count. */
-	only_first_says("--set warmup=auto", "--set warmup=5s", "of the latency was spent waiting");
+	only_first_says("--set warmup=auto", "--set warmup=5s", "% of the latency");
 }
 
 /* The timer for a block's missing parent also expires if this parent has arrived in the meantime. */
@@ -283,9 +287,9 @@ TEST(lost_predictions_wait_for_the_timeout_of_clients)
 {
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: {kind: vector, quorum: n, arrivals: 20 /s}\nstop: {items: 100}\n");
-	only_first_says("--set network.loss=0.05", "", "waiting for the default `workload.client_timeout`");
+	only_first_says("--set network.loss=0.05", "", "`workload.client_timeout` is 500 ms (");
 	only_first_says("--set 'faults=[{kind: loss, probability: 0.05, among: all}]'",
-		"--set 'faults=[{kind: loss, probability: 0.05}]'", "waiting for the default `workload.client_timeout`");
+		"--set 'faults=[{kind: loss, probability: 0.05}]'", "`workload.client_timeout` is 500 ms (");
 }
 
 /* Five of seven sensors agree in each row, and the two others differ from them by 1. */
@@ -338,9 +342,8 @@ TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 	write_file("s.yaml",
 		"validators: 4\nworkload: requests\nstop: {items: 20}\nfaults: [{kind: loss, probability: 0.1}]\n"
 		"sweep: {protocol: [raft, pbft]}\n");
-	only_first_says("", "--set protocol.retransmit=50ms", "the default `protocol.retransmit` (auto)");
-	only_first_says(
-		"", "--set 'faults=[{kind: crash, nodes: [0], from: 0.1 s}]'", "the default `protocol.retransmit` (auto)");
+	only_first_says("", "--set protocol.retransmit=50ms", "`protocol.retransmit` is auto");
+	only_first_says("", "--set 'faults=[{kind: crash, nodes: [0], from: 0.1 s}]'", "`protocol.retransmit` is auto");
 }
 
 TEST(check_prints_the_default_strength_of_an_attack)
@@ -366,7 +369,7 @@ TEST(a_busy_processor_is_explained)
 {
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: {kind: requests, clients: 2000}\nnode: {receive: 200 us}\nstop: {time: 2 s}\n");
-	only_first_says("", "--set protocol.window=8", "many small batches");
+	only_first_says("", "--set protocol.window=8", "`protocol.window` is auto");
 	only_first_says("--set 'faults=[{kind: slow-node, nodes: [3], factor: 900}]'", "", "form a quorum without it");
 }
 
@@ -403,7 +406,7 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 TEST(the_legend_has_the_unstated_strengths)
 {
 	static const char line[] =
-		"\ndefaults that may affect the results: `aggregator` is median; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1; `attacks.0.z` of the alie attack is 1.5; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels\n";
+		"\ndefaults that may affect the results: `aggregator` is median; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1; `attacks.0.z` of the alie attack is 1.5; `protocol.batch_delay` is 0 s; `protocol.pre_vote` is on, which prevents needless elections; `protocol.window` is auto, so batches grow with the load; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
@@ -412,20 +415,19 @@ TEST(the_legend_has_the_unstated_strengths)
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
 		"By default: aggregator is median; attacks.0.z of the alie attack is 1.5; workload.tolerance is 0.1.");
 	expect("$SYNOD run s.yaml -q --long --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
-		"\ndefaults that may affect the results: `aggregator` is median; `protocol.batch_delay` is 0 s; `protocol.window` is auto, so batches grow with the load; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels\n");
+		"\ndefaults that may affect the results: `aggregator` is median; `protocol.batch_delay` is 0 s; `protocol.pre_vote` is on, which prevents needless elections; `protocol.window` is auto, so batches grow with the load; `workload.tolerance` is 0.1; `workload.volumetric` is on, so a formula replaces the model for light parcels\n");
 	only_first_says("",
-		"--set aggregator=median --set workload.quorum=9 --set workload.tolerance=0.1 --set workload.volumetric=on --set protocol.batch_delay=0s --set protocol.window=9 --set 'sweep={attacks.0.z: [0, 1]}'",
+		"--set aggregator=median --set workload.quorum=9 --set workload.tolerance=0.1 --set workload.volumetric=on --set protocol.batch_delay=0s --set protocol.window=9 --set protocol.pre_vote=on --set 'sweep={attacks.0.z: [0, 1]}'",
 		"defaults that may affect the results:");
 	only_first_says("", "--set attacks.0.kind=targeted --set attacks.0.offset=1", "`attacks.0.factor`");
 }
 
-TEST(the_legend_has_the_window_and_after_faults_the_timeout_of_clients)
+TEST(the_long_legend_has_an_idle_window_but_no_idle_timer)
 {
 	write_file("s.yaml",
 		"validators: 5\nprotocol: raft\nworkload: requests\nstop: {items: 2}\nfaults: [{kind: crash, nodes: [4]}]\n");
 	only_first_says("--long", "--long --set protocol.window=8", "`protocol.window` is auto");
-	only_first_says("--long", "--long --set 'faults=[]'", "`workload.client_timeout` is 500 ms");
-	only_first_says("--long --set protocol=hotstuff", "--long --set protocol=none", "`workload.client_timeout`");
+	only_first_says("--long --set 'faults.0.nodes=[0]'", "--long", "`workload.client_timeout` is 500 ms");
 }
 
 TEST(the_legend_says_that_a_loss_spares_the_clients)
@@ -461,7 +463,8 @@ TEST(the_legend_has_the_batching_the_tolerated_error_and_the_clients_region)
 {
 	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: readings, noise: 2}\nstop: {items: 2}\n");
 	only_first_says("--long", "--long --set protocol.batch_delay=0s", "`protocol.batch_delay` is 0 s");
-	only_first_says("--set sweep.validators=[4,7]", "--long --set protocol.batch=1", "`protocol.batch_delay` is 0 s");
+	only_first_says(
+		"--set sweep.protocol=[raft,pbft]", "--long --set protocol.batch=1", "`protocol.batch_delay` is 0 s");
 	only_first_says("--long", "--long --set workload.max_error=6", "`workload.max_error` is 6");
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 2}\n"

@@ -20,14 +20,17 @@ TEST(the_starter_has_at_most_45_words_below_its_table)
 }
 
 /* With a latency of 50 ms, Little's law gives 1 request in flight at 20 /s, and 20 requests at 400 /s. */
-TEST(the_window_is_named_if_a_comparison_of_costs_has_used_it)
+TEST(the_window_is_named_if_a_study_of_costs_has_used_it)
 {
 	write_file("t.yaml", OPEN_LOAD "stop: {items: 200}\nsweep: {protocol: [pbft, tendermint]}\n");
 	expect("$SYNOD run t.yaml | grep protocol.window", 1, NULL);
 	expect("$SYNOD run t.yaml --long", 0, "`protocol.window` is auto");
 	expect("$SYNOD run t.yaml --set 'workload.arrivals.rate=400 /s'", 0, "`protocol.window` is auto");
 	expect("$SYNOD run t.yaml --set 'workload.arrivals.rate=400 /s' --set 'sweep={workload.size: [1 B, 2 B]}' "
-		   "--set protocol=pbft | grep protocol.window",
+		   "--set protocol=pbft",
+		0, "`protocol.window` is auto");
+	expect(
+		"$SYNOD run t.yaml --set protocol=pbft --set 'workload={kind: vector, arrivals: 400 /s}' --set stop.items=20 | grep protocol.window",
 		1, NULL);
 }
 
@@ -41,6 +44,98 @@ TEST(a_timer_is_named_if_items_have_waited_for_it)
 		"`protocol.timeout_growth` is 2");
 	expect("$SYNOD run t.yaml --set protocol=raft --set network.loss=0.08", 0, "`workload.client_timeout` is 500 ms");
 	expect("$SYNOD run t.yaml --set protocol=raft --set network.loss=1e-9 | grep client_timeout", 1, NULL);
+}
+
+/* The outage is a tiny part of this run's latency, but consists of the timeouts. */
+TEST(the_timers_of_all_protocols_are_named_in_one_place)
+{
+	write_file("t.yaml",
+		"validators: 5\nworkload: requests\nstop: {items: 400}\nfaults: [{kind: crash, nodes: leader, from: 1 s}]\n"
+		"sweep: {protocol: [raft, pbft, jolteon]}\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml -o t.h5 --force >said && grep '^defaults' said", 0,
+		"`protocol.election_timeout` is [1 s, 2 s] for raft; `protocol.view_timeout` is 1 s for pbft, 1 s for jolteon (");
+	expect("cat said", 0, "`workload.client_timeout` is 500 ms for raft and pbft");
+	expect("grep '^note.*the default' said", 1, NULL);
+	expect("$SYNOD show t.h5 --latex", 0, "is 1 s for pbft");
+	expect("$SYNOD report t.h5 -o t.html >said && grep 'is 1 s for pbft' t.html && ! grep 'spent waiting for' t.html",
+		0, NULL);
+	expect(
+		"$SYNOD run t.yaml --json 2>&1", 0, "the default `protocol.view_timeout`"); /* this output has no such line */
+}
+
+/* Nothing fails, but a batch that is not full waits far longer than the messages take. */
+TEST(a_timer_that_dominates_an_undisturbed_run_gets_a_note)
+{
+	write_file("t.yaml", OPEN_LOAD "protocol: raft\nstop: {items: 40}\nmempool: batches\nnetwork: {latency: 1 ms}\n");
+	expect("$SYNOD run t.yaml", 0, "of the latency was spent waiting for the default `mempool.");
+}
+
+/* A heartbeat three times a second causes more messages than one request in two seconds. */
+TEST(heartbeats_are_named_without_a_note)
+{
+	write_file(
+		"t.yaml", "validators: 3\nprotocol: raft\nworkload: {kind: requests, arrivals: 0.5 /s}\nstop: {items: 20}\n");
+	expect("$SYNOD run t.yaml >said && ! grep '^note' said && cat said", 0, "`protocol.heartbeat` is 333 ms (");
+}
+
+TEST(growth_is_not_named_if_no_timeout_can_end_the_outage)
+{
+	write_file(
+		"t.yaml", OPEN_LOAD "protocol: pbft\nfaults: [{kind: crash, nodes: [2, 3], from: 1 s}]\nstop: {time: 9 s}\n");
+	expect("$SYNOD run t.yaml | grep timeout_growth", 1, NULL);
+}
+
+TEST(the_pre_vote_is_named_if_it_has_kept_a_leader)
+{
+	write_file("t.yaml",
+		OPEN_LOAD "protocol: raft\nfaults: [{kind: isolate, nodes: [3], from: 1 s, lasts: 4 s}]\nstop: {time: 7 s}\n");
+	expect("$SYNOD run t.yaml", 0, "`protocol.pre_vote` is on");
+	expect("$SYNOD run t.yaml --set protocol.pre_vote=on | grep pre_vote", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'faults=[{kind: crash, nodes: [0], from: 1 s}]' | grep pre_vote", 1, NULL);
+}
+
+TEST(a_training_names_the_defaults_that_its_unequal_nodes_meet)
+{
+	write_file("t.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\n");
+	expect("$SYNOD run t.yaml | grep '^defaults'", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'workload.shards={kind: dirichlet, alpha: 0.5}'", 0, "`aggregator` is median");
+	expect("$SYNOD run t.yaml --set 'workload.compute=[10 ms, 10 ms, 10 ms, 15 ms]'", 0, "`workload.quorum` is auto");
+}
+
+/* The automatic bound is three standard deviations of the noise. */
+TEST(a_study_of_errors_names_the_bound_of_corruption_and_no_batching)
+{
+	write_file("t.yaml",
+		"protocol: pbft\nworkload: {kind: readings, noise: 4}\nstop: {items: 10}\n"
+		"sweep: {validators: [4, 10], aggregator: [mean, median]}\n");
+	expect("$SYNOD run t.yaml", 0, "results: `workload.max_error` is 12\n");
+}
+
+TEST(a_closed_loop_says_if_it_has_one_client)
+{
+	write_file("t.yaml", "validators: 3\nworkload: requests\nstop: {items: 9}\nsweep: {protocol: [raft, central]}\n");
+	expect("$SYNOD run t.yaml --kpi throughput_per_s", 0, "There is one client");
+	expect("$SYNOD run t.yaml --kpi throughput_per_s --set workload.clients=3", 0, "Clients wait");
+}
+
+/* Raft's first leader is validator 0, and only a leader has anything to equivocate about. */
+TEST(runs_in_which_an_attack_never_acted_are_counted)
+{
+	write_file("t.yaml",
+		"validators: 3\nprotocol: raft\nworkload: requests\nstop: {items: 5}\nreplications: 12\n"
+		"attacks: [{kind: equivocate, count: 1}]\n");
+	expect(
+		"COLUMNS=999 $SYNOD run t.yaml -o t.h5 --force >said 2>&1; n=$($SYNOD show t.h5 --csv | grep -c ,completed,); "
+		"grep \"had no effect in $n of 12 runs\" said && ! grep 'caused no violation' said",
+		0, NULL);
+}
+
+TEST(a_note_on_several_bottlenecks_does_not_claim_one_validator_for_all)
+{
+	write_file("t.yaml",
+		"validators: 4\nworkload: requests\nprotocol: hotstuff\nstop: {items: 100}\n"
+		"faults: [{kind: slow-node, nodes: [1], delay: 20 ms}]\nsweep: {faults.0.nodes: [[1], [2]]}\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml --long", 0, "but in 1 of these 2 runs validator");
 }
 
 TEST(the_defaults_of_decisions_are_named_only_if_decisions_are_tested)
@@ -61,9 +156,8 @@ TEST(the_defaults_of_decisions_are_named_only_if_decisions_are_tested)
 TEST(a_timer_that_repeats_in_vain_is_not_blamed)
 {
 	write_file("t.yaml", OPEN_LOAD "stop: {items: 60}\nattacks: [{kind: slow-primary, nodes: [0], delay: 400 ms}]\n");
-	expect("$SYNOD run t.yaml --set 'sweep.protocol=[pbft, qbft, jolteon]' | grep 'the default'", 1, NULL);
-	expect(
-		"$SYNOD run t.yaml --set protocol=pbft --set attacks.0.delay=auto", 0, "the default `protocol.view_timeout`");
+	expect("$SYNOD run t.yaml --set 'sweep.protocol=[pbft, qbft, jolteon]' | grep 'the default\\|_timeout'", 1, NULL);
+	expect("$SYNOD run t.yaml --set protocol=pbft --set attacks.0.delay=auto", 0, "`protocol.view_timeout` is 1 s");
 }
 
 TEST(busy_hardware_keeps_its_range)
@@ -76,8 +170,9 @@ TEST(busy_hardware_keeps_its_range)
 TEST(several_waits_share_one_note)
 {
 	write_file("t.yaml", CRASH "protocol: pbft\n");
-	expect("$SYNOD run t.yaml | grep 'note:.*_timeout.*_timeout'", 0, "can overlap");
-	expect("$SYNOD run t.yaml --long --set 'sweep.protocol=[raft, pbft]' | grep -o 'explicitly' | wc -l", 0, "1\n");
+	expect("$SYNOD run t.yaml --json 2>&1 | grep 'note:.*_timeout.*_timeout'", 0, "can overlap");
+	expect(
+		"$SYNOD run t.yaml --json --set 'sweep.protocol=[raft, pbft]' 2>&1 | grep -o 'explicitly' | wc -l", 0, "1\n");
 }
 
 TEST(the_throughput_of_waiting_clients_is_not_called_a_capacity)

@@ -137,10 +137,10 @@ TEST(folders_are_made_and_names_respelled)
 
 #define CRASH "$SYNOD run b.yaml --set 'faults=[{kind: crash, nodes: [0], from: 100 ms}]' "
 
-TEST(an_outage_by_the_default_client_timeout_is_noted)
+TEST(an_outage_by_the_default_client_timeout_names_it)
 {
-	expect(CRASH "--set protocol=raft", 0, "default `workload.client_timeout` (500 ms)");
-	expect(CRASH "--set protocol.view_timeout='1 s'", 0, "default `workload.client_timeout`");
+	expect(CRASH "--set protocol=raft", 0, "`workload.client_timeout` is 500 ms (");
+	expect(CRASH "--set protocol.view_timeout='1 s'", 0, "`workload.client_timeout` is ");
 	expect(CRASH "--set protocol=raft --set workload.client_timeout='500 ms' 2>&1 | grep -c client_timeout", 1, "0");
 }
 

@@ -5,7 +5,7 @@
 #include "analysis/pivot.h"
 
 enum unstated_option {
-	UNSTATED_IDLE_TOO = 1 << 0, /* also the defaults that have acted in no run */
+	UNSTATED_IDLE_TOO = 1 << 0, /* also the defaults that have acted in no run, except timers */
 	UNSTATED_PLAIN = 1 << 1,    /* keys have no backticks */
 };
 

@@ -10,6 +10,22 @@
 #define DEFAULT_VALUES "summary.default"
 #define DEFAULT_OWNERS "summary.default_of"
 
+/* The keys among these defaults that set timers, separated by blanks. */
+#define DEFAULT_TIMERS "summary.timers"
+/* The main key of the timer with which the protocol waits for a leader, and its least time in seconds. */
+#define LEADER_TIMER "summary.leader_timer"
+#define LEADER_TIMEOUT "summary.leader_timeout_s"
+
+/* This setting has those of the following words that hold for the point. They help to judge whether a default has acted. */
+#define DEFAULT_CONDITIONS "summary.conditions"
+#define IS_DISTURBED "disturbed" /* by a fault, an attack or a loss */
+#define LOSES_AT_RANDOM "lossy"
+#define MAY_LOSE_QUORUM "may-lose-quorum"
+#define AIMS_AT_TIMEOUT "aims-at-timeout" /* an attack derives its delay from the leader's timeout */
+#define HAS_GRAPH "graph"
+#define COMPUTES_UNEVENLY "uneven-compute"
+#define HAS_UNEQUAL_DATA "unequal-data" /* the nodes of a training do not get random shards of one size */
+
 /* This key stands for the `count` of any attack that states it as `f`. Its owner is the protocol. */
 #define DEFAULT_COUNT_OF_F "count"
 
