@@ -94,14 +94,14 @@ ALL_TESTS_WITH(prepare, remove_folder);
 TEST(the_summary_has_only_the_notes_and_violations_of_the_chosen_points)
 {
 	write_file("s.yaml",
-		"validators: 4\nworkload: dimweight\nstop: {items: 10}\nreplications: 2\nnode: {send: 10 us}\n"
+		"validators: 7\nworkload: dimweight\nstop: {items: 10}\nreplications: 2\nnode: {send: 10 us}\n"
 		"attacks: [{kind: equivocate, nodes: [0]}]\n"
 		"sweep: {aggregator: [mean, median], protocol: [raft, pbft], attacks.0.nodes: [[0], []]}\n"
 		"claims: [{says: Safe., that: unsafe = 0}]\n");
 	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, NULL);
 	expect(
 		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=pbft -w aggregator=median >said && ! grep 'is unsafe' said && cat said",
-		0, "waiting for the default");
+		0, "`protocol.view_timeout` is");
 	expect(
 		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=raft >said && ! grep -e view_timeout -e Safe said && cat said",
 		0, "is unsafe");
