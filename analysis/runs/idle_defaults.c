@@ -183,6 +183,11 @@ static bool has_prevented_elections(const struct judged_run *run)
 		number_of(run, "messages_lost") > 0 || !has_condition(run->frame, run->row, IS_DISTURBED);
 }
 
+static bool has_lost_messages(const struct judged_run *run)
+{
+	return (run->aims->compares_costs || sweeps(run->frame, "network.loss")) && number_of(run, "messages_lost") > 0;
+}
+
 static bool has_met_slow_nodes(const struct judged_run *run)
 {
 	return has_condition(run->frame, run->row, COMPUTES_UNEVENLY) ||
@@ -195,6 +200,7 @@ static const struct {
 } rules[] = {
 	{"aggregator", has_shaped_decisions},
 	{"aggregator.faulty", has_shaped_decisions},
+	{"network.transport", has_lost_messages},
 	{"protocol.batch_delay", has_shaped_costs},
 	{"protocol.pre_vote", has_prevented_elections},
 	{"protocol.timeout_growth", has_grown_timeouts},

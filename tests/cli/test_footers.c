@@ -231,3 +231,21 @@ TEST(offers_and_traits_follow_the_parameters)
 		"script -qec '$SYNOD list raft' /dev/null </dev/null | grep -oE '^ +(election_timeout|offers:|traits:)' | xargs",
 		0, "election_timeout\n");
 }
+
+TEST(the_line_names_what_keeps_a_batch_from_filling)
+{
+	write_file(
+		"t.yaml", "validators: 5\nprotocol: raft\nworkload: {kind: requests, arrivals: 300 /s}\nstop: {items: 50}\n");
+	expect("$SYNOD run t.yaml --set 'sweep={protocol.batch: [2, 20]}'", 0, "does not wait for a batch to fill");
+	expect("$SYNOD run t.yaml --set 'sweep={protocol: [raft, pbft]}' | grep batch_delay", 1, NULL);
+}
+
+TEST(the_line_names_the_transport_if_protocols_repair_losses)
+{
+	write_file("t.yaml",
+		"validators: 7\nworkload: requests\nstop: {items: 30}\nnetwork: {loss: 0.03}\n"
+		"sweep: {protocol: [raft, tendermint]}\n");
+	expect("$SYNOD run t.yaml", 0, "`network.transport` is unset");
+	expect("$SYNOD run t.yaml --set network.transport=tcp | grep 'is unset'", 1, NULL);
+	expect("$SYNOD run t.yaml --set network.loss=0 | grep 'is unset'", 1, NULL);
+}
