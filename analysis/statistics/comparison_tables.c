@@ -383,7 +383,7 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 	for (size_t i = 0; i < grouping->n; i++) {
 		has_interval |= !isnan(grouping->groups[i].cell->estimate.low);
 	}
-	listed = listed && (comparisons->n == 0 || comparisons->n_constant < comparisons->n);
+	listed = listed && (comparisons->n == 0 || comparisons->n_constant + comparisons->n_refused < comparisons->n);
 	if (has_interval) {
 		print_interval_note(data, comparisons->paired && comparisons->n > 0, out);
 	}
@@ -396,6 +396,10 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 	if (comparisons->n_constant > 0) {
 		fprintf(out, "%zu comparison%s no test, because the runs within each group are all equal.\n",
 			comparisons->n_constant, comparisons->n_constant == 1 ? " has" : "s have");
+	}
+	if (comparisons->n_refused > 0) {
+		fprintf(out, "%zu comparison%s no test, because a test could mislead. --words gives the reason.\n",
+			comparisons->n_refused, comparisons->n_refused == 1 ? " has" : "s have");
 	}
 	print_run_notes(data, out);
 }

@@ -338,14 +338,11 @@ static void drop_test(struct test *test, bool keeps_df)
 	*test = keeps_df ? (struct test){NAN, test->df, test->df_error, NAN} : NO_TEST;
 }
 
-static void drop_comparison(const struct kpi_data *data, struct comparison *comparison)
+static void drop_comparison(struct comparison *comparison, bool keeps_df)
 {
-	const bool has_survivors = group_has_survivors(data, comparison->a) || group_has_survivors(data, comparison->b);
-	if (!has_survivors && !comparison->constant) {
-		return;
-	}
-	drop_test(&comparison->t_test, !has_survivors);
-	drop_test(&comparison->rank_test, !has_survivors);
+	drop_test(&comparison->t_test, keeps_df);
+	drop_test(&comparison->rank_test, keeps_df);
+	comparison->holm_p = comparison->rank_holm_p = NAN;
 	comparison->unpaired_test = NO_TEST;
 	comparison->normal_p = comparison->effect = comparison->rank_effect = comparison->cohen_d = NAN;
 	comparison->tukey.p = comparison->tukey.difference.low = comparison->tukey.difference.high = NAN;
@@ -353,38 +350,116 @@ static void drop_comparison(const struct kpi_data *data, struct comparison *comp
 	comparison->difference.low = comparison->difference.high = NAN;
 }
 
+static bool has_survivors(const struct kpi_data *data, const struct comparison *comparison)
+{
+	return group_has_survivors(data, comparison->a) || group_has_survivors(data, comparison->b);
+}
+
 /* Groups with survivors have no tests, and neither have constant groups among themselves. */
-static void drop_tests(struct comparisons *all)
+static bool lacks_test(const struct kpi_data *data, const struct comparison *comparison)
+{
+	return has_survivors(data, comparison) || comparison->constant;
+}
+
+static void drop_untestable(struct comparisons *all)
+{
+	for (size_t i = 0; i < all->n; i++) {
+		if (lacks_test(all->data, &all->list[i])) {
+			drop_comparison(&all->list[i], !has_survivors(all->data, &all->list[i]));
+		}
+	}
+}
+
+unsigned group_gaps(const struct group *group)
+{
+	return group->cell->gaps | group->cell->doubts;
+}
+
+bool comparison_favours_gaps(const struct pivot *pivot, const struct comparison *comparison)
+{
+	const double by = comparison->difference.mean;
+	return gaps_flatter(pivot, group_gaps(comparison->a), by > 0) ||
+		gaps_flatter(pivot, group_gaps(comparison->b), by < 0);
+}
+
+/* A share has a worst value, so its pairs get a second test, as those of a claim do. Bonferroni's correction bounds Holm's. */
+static bool holds_at_worst(const struct comparisons *all, const struct comparison *comparison)
+{
+	const struct kpi_data *data = all->data;
+	if (!data->share || data->binary || comparison->paired != 1 || comparison->n == 0 || comparison->constant) {
+		return false;
+	}
+	const double by = comparison->difference.mean;
+	const struct pivot_cell a = cell_at_worst(&data->grouping.pivot, comparison->a->cell, ~0U, by > 0);
+	const struct pivot_cell b = cell_at_worst(&data->grouping.pivot, comparison->b->cell, ~0U, by < 0);
+	const size_t n = cell_pairs(&a, &b, data->scratch[0], data->scratch[1], NULL);
+	free(a.replications);
+	free(b.replications);
+	const struct paired again = paired_compare(data->scratch[0], data->scratch[1], n);
+	const double p = comparison->can_rank ? again.signed_rank_p : again.t_p;
+	return by * again.difference.mean > 0 && by * again.shift.mean > 0 && p * (double)all->n_tests < .05;
+}
+
+/* A cell that has left work out can only be called clearly worse than a complete one, unless it is better even at worst. */
+static bool flatters(const struct comparisons *all, const struct comparison *comparison)
+{
+	const struct pivot *pivot = &all->data->grouping.pivot;
+	const unsigned a = group_gaps(comparison->a), b = group_gaps(comparison->b);
+	const double by = comparison->difference.mean;
+	const double p = comparison->can_rank ? fmax(comparison->holm_p, comparison->rank_holm_p) : comparison->holm_p;
+	const bool is_clear = fabs(by) > 0 && !(by * comparison->shift.mean <= 0) && (comparison->constant || p < .05);
+	if ((a | b) == 0 || !is_clear) {
+		return (a | b) != 0;
+	}
+	return comparison_favours_gaps(pivot, comparison) && !holds_at_worst(all, comparison);
+}
+
+/* Follows Holm's correction, since the adjusted tests decide whether a group with gaps is clearly worse. */
+static void refuse_misleading(struct comparisons *all)
+{
+	for (size_t i = 0; i < all->n; i++) {
+		struct comparison *comparison = &all->list[i];
+		if (flatters(all, comparison)) {
+			comparison->refusal = REFUSAL_GAPS;
+		} else if (removal_may_explain(&all->data->grouping.pivot, comparison->a->cell, comparison->b->cell)) {
+			comparison->refusal = REFUSAL_REMOVAL;
+		}
+		if (comparison->refusal != REFUSAL_NONE && !lacks_test(all->data, comparison)) {
+			drop_comparison(comparison, true);
+			all->n_refused += comparison->n > 0;
+		}
+	}
+}
+
+/* A test of all groups has no direction, so it cannot tell whether a group with gaps is the worse one. */
+static void drop_overall_tests(struct comparisons *all)
 {
 	const struct grouping *grouping = &all->data->grouping;
 	bool any_varies = false;
 	for (size_t first = 0, n; first < grouping->n; first += n) {
-		bool has_survivors = false, varies = false;
+		bool is_partial = false, varies = false;
 		n = grouping_part_size(grouping, first);
 		for (const struct group *group = grouping->groups + first; group < grouping->groups + first + n; group++) {
-			has_survivors |= group_has_survivors(all->data, group);
+			is_partial |= group_has_survivors(all->data, group) || group->cell->gaps != 0;
 			varies |= group->cell->estimate.n > 0 && !is_constant(all->data, group);
 		}
 		struct overall *overall = &all->overall[grouping->groups[first].part];
 		struct repeated *pairs = &overall->paired;
 		struct test *const tests[] = {&pairs->anova, &pairs->friedman, &overall->anova, &overall->welch_anova,
 			&overall->brown_forsythe, &overall->kruskal_wallis};
-		if (has_survivors || !varies) {
+		if (is_partial || !varies) {
 			pairs->epsilon = pairs->corrected_p = pairs->normal_p = pairs->partial_eta_squared = NAN;
 			for (size_t i = 0; i < sizeof(tests) / sizeof(tests[0]); i++) {
-				drop_test(tests[i], !has_survivors);
+				drop_test(tests[i], !is_partial);
 			}
 		}
-		all->second_key = has_survivors ? NULL : all->second_key;
+		all->second_key = is_partial ? NULL : all->second_key;
 		any_varies |= varies;
 	}
 	if (!any_varies) {
 		drop_test(&all->two_way.rows, true);
 		drop_test(&all->two_way.columns, true);
 		drop_test(&all->two_way.interaction, true);
-	}
-	for (size_t i = 0; i < all->n; i++) {
-		drop_comparison(all->data, &all->list[i]);
 	}
 }
 
@@ -425,8 +500,10 @@ void comparisons_init(struct comparisons *all, const struct kpi_data *data, size
 	} else {
 		find_repeated(all);
 	}
-	drop_tests(all);
+	drop_untestable(all);
 	adjust(all);
+	refuse_misleading(all);
+	drop_overall_tests(all);
 }
 
 void comparisons_finish(struct comparisons *all)

@@ -11,6 +11,13 @@
  * then rejects mostly because of rounding, and unequal spreads give the Mann-Whitney test too many false findings. */
 #define RANKED_MIN 6
 
+/* Why no output gives the tests and intervals of a comparison. */
+enum refusal {
+	REFUSAL_NONE,
+	REFUSAL_GAPS,    /* runs have left work out, which could explain or hide a difference */
+	REFUSAL_REMOVAL, /* removal_may_explain */
+};
+
 /* Group b compared with group a. Members that do not apply are NaN. */
 struct comparison {
 	const struct group *a, *b;
@@ -34,6 +41,7 @@ struct comparison {
 	/* Pairs with one and the same difference have no t-test, so Welch's test of their groups stands in. Otherwise p is NaN. */
 	struct test unpaired_test;
 	struct interval unpaired_difference;
+	enum refusal refusal;
 };
 
 /* The tests whether any of a part's groups differ. */
@@ -55,7 +63,8 @@ struct comparisons {
 	size_t n, capacity;
 	size_t n_tests;                                      /* in Holm's correction */
 	size_t n_repeated, n_equal, n_undefined, n_constant; /* comparisons that it leaves out */
-	struct overall *overall;                             /* of each part */
+	size_t n_refused;
+	struct overall *overall; /* of each part */
 	/* Of independent groups, by their place in data->grouping.groups: */
 	struct observations *observations;
 	double *normal_p;
@@ -71,6 +80,11 @@ void comparisons_finish(struct comparisons *comparisons);
 
 /* Does the group lack values of a time that some runs never reach? Tests of the other runs alone could mislead. */
 bool group_has_survivors(const struct kpi_data *data, const struct group *group);
+
+/* The kinds of work that the group's runs have left out, or may have left out. */
+unsigned group_gaps(const struct group *group);
+/* Would the difference praise a cell that has left work out? */
+bool comparison_favours_gaps(const struct pivot *pivot, const struct comparison *comparison);
 
 /* An earlier part with identical groups, or SIZE_MAX. O(groups). */
 size_t comparisons_same_part(const struct comparisons *comparisons, size_t part);

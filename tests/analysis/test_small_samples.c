@@ -163,3 +163,15 @@ TEST(no_test_is_chosen_or_recommended_that_cannot_become_significant)
 	static const char *const events[] = {"a", "0", "a", "0", "a", "0", "b", "1", "b", "1", "b", "1"};
 	expect_of(events, 6, COMPARE_WORDS, "6 values are too few for a test", NOT "not significantly");
 }
+
+/* The differences have no spread, and Welch's test cannot tell such widely spread groups apart. */
+TEST(equal_differences_are_named_as_the_obstacle_to_a_test)
+{
+	static const char *const columns[] = {"system", "run", "x"};
+	static const char *const cells[] = {"a", "1", "20", "a", "2", "50", "a", "3", "30", "a", "4", "70", "b", "1", "22",
+		"b", "2", "52", "b", "3", "32", "b", "4", "72"};
+	const struct sheet sheet = {8, 3, columns, cells};
+	const struct compare_request request = {
+		.sheet = &sheet, .kpi = "x", .by = {"system"}, .n_by = 1, .pair = "run", .format = COMPARE_WORDS};
+	expect_text(compared(NULL, request, 0), "all 4 pairs have the same difference", NOT "too few for a test");
+}
