@@ -8,6 +8,7 @@
 #include "base/param_kind.h"
 #include "protocols/questions.h"
 #include "scenarios/number_keys.h"
+#include "scenarios/run_length.h"
 #include "workloads/fees.h"
 #include "workloads/workload.h"
 
@@ -160,7 +161,7 @@ double requests_processor_s(const struct scenario *scenario)
 {
 	const struct stop_settings *stop = &scenario->stop;
 	const sim_time arrivals_ns = stop->arrivals_ns < stop->time_ns ? stop->arrivals_ns : stop->time_ns;
-	double n_requests = stop->items == INT64_MAX ? INFINITY : (double)stop->items;
+	double n_requests = run_n_items_max(scenario);
 	if (rate_of(scenario) > 0 && arrivals_ns != SIM_NEVER) {
 		n_requests = fmin(n_requests, rate_of(scenario) * sim_time_to_s(arrivals_ns));
 	}

@@ -59,6 +59,22 @@ double run_length_s(const struct scenario *scenario, double n_items)
 	return app->has_clients ? closed_loop_length_s(scenario, n_items) : NAN;
 }
 
+double run_n_items_max(const struct scenario *scenario)
+{
+	const struct workload_common *common = scenario->workload.settings;
+	const struct app *app = (const void *)scenario->workload.plugin;
+	const struct stop_settings *stop = &scenario->stop;
+	if (stop->items == INT64_MAX) {
+		return INFINITY;
+	}
+	const sim_time end_ns = stop->arrivals_ns < stop->time_ns ? stop->arrivals_ns : stop->time_ns;
+	if (common->arrivals.plugin != NULL || !app->has_clients || end_ns == SIM_NEVER) {
+		return (double)stop->items;
+	}
+	const double gap_s = closed_loop_length_s(scenario, 1);
+	return gap_s > 0 ? fmin((double)stop->items, sim_time_to_s(end_ns) / gap_s) : (double)stop->items;
+}
+
 double run_n_rounds(const struct scenario *scenario, const struct training_work *work)
 {
 	const struct stop_settings *stop = &scenario->stop;

@@ -9,6 +9,9 @@ struct training_work;
  * rough guess from the network's delays. NaN: the workload sets its own pace, as a training run does. */
 double run_length_s(const struct scenario *scenario, double n_items);
 
+/* `stop.items`, but for a closed loop at most a rough guess of the requests that fit into its time. Infinite: no limit. */
+double run_n_items_max(const struct scenario *scenario);
+
 /* A rough guess of the rounds that a training run completes within the limits of `stop`. */
 double run_n_rounds(const struct scenario *scenario, const struct training_work *work);
 
