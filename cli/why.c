@@ -10,6 +10,7 @@
 
 #include "lab/run.h"
 #include "lab/trace.h"
+#include "results/show.h"
 #include "scenarios/bundles.h"
 #include "scenarios/scenario.h"
 
@@ -142,7 +143,7 @@ static int answer(struct why *why, const struct scenario_file *file, long long r
 	}
 	if (good && summary.verdict != VERDICT_COMPLETED) {
 		fprintf(status == EXIT_DONE ? stdout : stderr,
-			"\nthe run is %s: %s; `synod trace` of the same run shows its events\n", verdict_name(summary.verdict),
+			"\nthe run %s: %s; `synod trace` of the same run shows its events\n", verdict_predicate(summary.verdict),
 			summary.verdict_reason);
 	}
 	run_schemas_finish(&schemas);

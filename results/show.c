@@ -521,3 +521,14 @@ int results_show_table(struct results_file *file, const char *name, const char *
 	block_finish(&block);
 	return read ? n_left < 0 : -1;
 }
+
+const char *verdict_predicate(enum verdict verdict)
+{
+	static const char *const words[VERDICTS] = {[VERDICT_COMPLETED] = "completed",
+		[VERDICT_STALLED] = "is stalled",
+		[VERDICT_UNSAFE] = "is unsafe",
+		[VERDICT_LIMIT] = "hit a limit",
+		[VERDICT_FAILED] = "failed"};
+	assert(verdict < VERDICTS);
+	return words[verdict];
+}

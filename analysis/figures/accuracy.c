@@ -84,8 +84,9 @@ static enum figure_outcome accuracy_draw(struct accuracy *accuracy, struct figur
 	for (size_t k = 0; k < accuracy->n; k++) {
 		measure_row(layout, accuracy->kpis[k], &bars[k * panels->n], panels->n);
 	}
-	layout_title(layout, job->request->kpi != NULL ? accuracy->kpis[0]->quantity.name : "accuracy of decisions", title,
-		sizeof(title));
+	const bool is_of_model = (accuracy->kpis[0]->pivot.meaning.traits & KPI_OF_MODEL) != 0;
+	const bool names_kpi = job->request->kpi != NULL || is_of_model;
+	layout_title(layout, names_kpi ? accuracy->kpis[0]->quantity.name : "accuracy of decisions", title, sizeof(title));
 	bars_caption(layout, caption, sizeof(caption));
 	layout_describe(layout, caption, sizeof(caption));
 	layout_describe_runs(layout, layout->replications.most > 2, caption, sizeof(caption));

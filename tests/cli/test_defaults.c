@@ -167,8 +167,8 @@ TEST(slow_workloads_complete_at_the_default_time)
 {
 	write_file("s.yaml", "validators: 4\nprotocol: pbft\nworkload: uptime\n");
 	expect_note("", "completed", true);
-	expect_note("--set workload=jobs", "is limit", false);
-	expect_note("--set workload.interval=1h", "is limit", true);
+	expect_note("--set workload=jobs", "hit a limit", false);
+	expect_note("--set workload.interval=1h", "hit a limit", true);
 	expect_mean("decided", "--set workload.websites=50", 1000, 0);
 }
 
@@ -406,3 +406,11 @@ TEST(units_are_neither_overlooked_nor_invented)
 	expect("$SYNOD stats d.csv --kpi 'water pH' --by lake --words >said && ! grep -w h said", 0, NULL);
 }
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+TEST(the_figure_of_a_model_is_not_titled_after_decisions)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\nsweep: {aggregator: [mean, median]}\n");
+	expect("$SYNOD run s.yaml -q --force -o s.h5 >/dev/null && $SYNOD plot s.h5 --kind accuracy -o f.svg && cat f.svg",
+		0, ">accuracy for each aggregator<");
+}

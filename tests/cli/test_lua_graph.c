@@ -153,7 +153,7 @@ TEST(memory_does_not_grow_with_the_rounds)
 	}
 	write_file(
 		"keeps.lua", "require 'mine'\n" GRAPH "local kept = {}\nfunction graph.header(block) kept[block] = true end\n");
-	expect(RUN("keeps.lua") LONG, 0, "is limit: memory");
+	expect(RUN("keeps.lua") LONG, 0, "hit a limit: memory");
 }
 
 TEST(fields_are_read_checked_and_counted)

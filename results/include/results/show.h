@@ -5,6 +5,7 @@
 #include "base/json.h"
 #include "results/kpi.h"
 #include "results/results.h"
+#include "results/verdict.h"
 
 /* Prints a summary of a file: its description, tables and columns, its runs with the columns of `kpis` that
  * `synod run` shows (at most 40 runs), and the verdicts. Violated invariants are counted,
@@ -82,5 +83,8 @@ enum show_history {
  * -1 if the file cannot be read. */
 int results_show_history(
 	struct results_file *file, int64_t run, enum show_history how, int64_t key, FILE *out, struct results_error *error);
+
+/* The words that follow "run 3" in a sentence, such as "is stalled" or "hit a limit". */
+const char *verdict_predicate(enum verdict verdict);
 
 #endif
