@@ -137,7 +137,7 @@ void bars_measure(struct bars *bars)
 					continue;
 				}
 				bars->n_bars++;
-				size_t written = number_length(interval.mean) + (bar.troubles.worst == WORST_AT_LEAST);
+				size_t written = number_length(interval.mean) + (troubles_prefix(&bar.troubles)[0] != '\0');
 				bars->widest = written > bars->widest ? written : bars->widest;
 				bars->largest = fmax(bars->largest, fmax(interval.mean, interval.high));
 				/* If no mean is below 0, intervals are cut at 0. */
@@ -180,19 +180,33 @@ static void mark_worst_cases(struct plot *plot, const struct bars *bars, bool ly
 	}
 }
 
-static bool has_lower_bounds(const struct bars *bars)
+/* The mark before the numbers of some bars, or "". A KPI has only one kind. */
+static const char *mark_of(const struct bars *bars)
 {
-	bool has = false;
-	for (size_t i = 0; i < bars->kpi->pivot.n; i++) {
-		has |= estimate_of(&bars->kpi->pivot.cells[i], 1).troubles.worst == WORST_AT_LEAST;
+	const char *mark = "";
+	for (size_t i = 0; i < bars->kpi->pivot.n && mark[0] == '\0'; i++) {
+		const struct troubles troubles = estimate_of(&bars->kpi->pivot.cells[i], 1).troubles;
+		mark = troubles_prefix(&troubles);
 	}
-	return has;
+	return mark;
 }
 
 /* The part of gnuplot's expression that precedes the number of a bar. */
 static const char *number_prefix(const struct bars *bars)
 {
-	return has_lower_bounds(bars) ? "($12 > 0 ? '" AT_LEAST_MARK "' : '')." : "";
+	if (strcmp(mark_of(bars), ROUGH_MARK) == 0) {
+		return "($12 > 0 ? '" ROUGH_MARK "' : '').";
+	}
+	return mark_of(bars)[0] != '\0' ? "($12 > 0 ? '" AT_LEAST_MARK "' : '')." : "";
+}
+
+/* The heading of the column that says which bars have the mark. */
+static const char *last_column(const struct bars *bars)
+{
+	if (strcmp(mark_of(bars), ROUGH_MARK) == 0) {
+		return ", rough";
+	}
+	return mark_of(bars)[0] != '\0' ? ", at least" : "";
 }
 
 static void write_bar(struct plot *plot, const struct bars *bars, size_t x, size_t colour, size_t tint, size_t *n)
@@ -204,10 +218,10 @@ static void write_bar(struct plot *plot, const struct bars *bars, size_t x, size
 	fprintf(plot->data, "%.10g", middle_of(bars, x, colour, tint));
 	interval_write(&bar.y, plot->data);
 	fprintf(plot->data, " %.10g %.10g", drawn_ends(bar).low, drawn_ends(bar).high);
-	if (has_lower_bounds(bars)) {
+	if (mark_of(bars)[0] != '\0') {
 		const struct troubles *troubles = &bar.troubles;
 		fprintf(plot->data, " %zu %zu %zu %zu %d\n", troubles->n_unsafe, troubles->n_stalled, troubles->n_overloaded,
-			troubles->n_unfinished, troubles->worst == WORST_AT_LEAST);
+			troubles->n_unfinished, troubles_prefix(troubles)[0] != '\0');
 	} else {
 		troubles_write(&bar.troubles, plot->data);
 	}
@@ -326,8 +340,7 @@ static size_t write_block(struct plot *plot, const struct bars *bars, size_t c, 
 	snprintf(comment, sizeof(comment),
 		"%s: %s %s %s: x, mean, low, high, replications, drawn low, drawn high, " TROUBLES_COLUMNS "%s",
 		bars->kpi->quantity.axis, axes[AXIS_PANEL].names[bars->panel],
-		by_x ? axes[AXIS_X].names[c] : axes[AXIS_COLOUR].names[c], axes[AXIS_TINT].names[tint],
-		has_lower_bounds(bars) ? ", at least" : "");
+		by_x ? axes[AXIS_X].names[c] : axes[AXIS_COLOUR].names[c], axes[AXIS_TINT].names[tint], last_column(bars));
 	plot_block(plot, comment);
 	size_t n = 0;
 	for (size_t x = by_x ? c : 0; x < (by_x ? c + 1 : axes[AXIS_X].n); x++) {

@@ -125,7 +125,7 @@ void layout_describe_facts(const struct layout *layout, char *out, size_t size);
 
 struct marks {
 	bool has_unsafe, omits; /* the latter: an interval is not drawn */
-	bool has_short;         /* cell_is_far_too_low */
+	bool has_short;         /* cell_is_rough */
 	unsigned gaps;          /* of the points with TROUBLE_MARK */
 };
 /* Adds the marks of the layout's points to `marks`. */

@@ -81,7 +81,7 @@ bool cell_is_extreme_share(const struct pivot_cell *cell)
 		(cell->estimate.mean <= 0 || cell->estimate.mean >= 1);
 }
 
-bool cell_is_far_too_low(const struct pivot_cell *cell)
+bool cell_is_rough(const struct pivot_cell *cell)
 {
 	return cell->share_lost > SHARE_LOST_MARKED;
 }
@@ -92,7 +92,7 @@ struct estimate estimate_of(const struct pivot_cell *cell, double scale)
 	const struct run_counts *counts = &cell->counts;
 	struct estimate estimate = {.y = NO_ESTIMATE,
 		.troubles = {counts->n_ended[VERDICT_UNSAFE], counts->n_ended[VERDICT_STALLED], counts->n_overloaded,
-			counts->n_marked, cell_is_far_too_low(cell) ? WORST_AT_LEAST : cell->worst},
+			counts->n_marked, cell->worst, cell_is_rough(cell)},
 		.cut_short = cell->gaps != 0};
 	if (!isfinite(y->mean)) {
 		return estimate;
@@ -130,6 +130,15 @@ void troubles_add_of_x(struct troubles *troubles, struct troubles of_x)
 	if (of_x.worst == WORST_AT_LEAST && troubles->worst != WORST_UNBOUNDED) {
 		troubles->worst = WORST_AT_LEAST;
 	}
+	troubles->is_rough |= of_x.is_rough;
+}
+
+const char *troubles_prefix(const struct troubles *troubles)
+{
+	if (troubles->worst == WORST_AT_LEAST) {
+		return AT_LEAST_MARK;
+	}
+	return troubles->is_rough ? ROUGH_MARK : "";
 }
 
 const char *troubles_sign(const struct troubles *troubles)
@@ -152,11 +161,10 @@ void troubles_mark(
 			"set label '" UNBOUNDED_MARK
 			"' at first %.10g, graph 1 center offset screen 0, screen %.5f front tc rgb colour(%zu) font font_text\n",
 			x, -lower_pt / plot->height, style);
-	} else if (inside && troubles->worst == WORST_AT_LEAST) {
+	} else if (inside && troubles_prefix(troubles)[0] != '\0') {
 		fprintf(plot->script,
-			"set label '" AT_LEAST_MARK
-			"' at first %.10g, first %.10g center offset screen %.5f, screen %.5f front tc rgb colour(%zu) font font_note\n",
-			x, y, -4.5 / plot->width, 4 / plot->height, style);
+			"set label '%s' at first %.10g, first %.10g center offset screen %.5f, screen %.5f front tc rgb colour(%zu) font font_note\n",
+			troubles_prefix(troubles), x, y, -4.5 / plot->width, 4 / plot->height, style);
 	}
 	if (inside && troubles_sign(troubles)[0] != '\0') {
 		fprintf(plot->script,

@@ -24,9 +24,14 @@ struct shown_kpi {
 
 struct troubles {
 	size_t n_unsafe, n_stalled, n_overloaded, n_unfinished;
-	enum worst_case_kind
-		worst; /* it is marked in the same places; also WORST_AT_LEAST for the throughput of short runs */
+	enum worst_case_kind worst; /* it is marked in the same places */
+	bool is_rough;              /* cell_is_rough */
 };
+
+#define ROUGH_MARK "≈"
+
+/* The mark before a number: that of a lower bound, that of a rough value, or "". */
+const char *troubles_prefix(const struct troubles *troubles);
 
 /* A cell in the unit of its axis. */
 struct estimate {
@@ -49,8 +54,9 @@ const struct pivot_cell *layout_cell(
 	const struct layout *layout, const struct pivot *pivot, const size_t place[AXIS_N]);
 /* Is it a share of items that is 0 in all runs, or 1 in all? It has no interval. */
 bool cell_is_extreme_share(const struct pivot_cell *cell);
-/* Is it a throughput that short runs can lower by more than a quarter? It gets the mark of a lower bound. */
-bool cell_is_far_too_low(const struct pivot_cell *cell);
+/* Is it a throughput that short runs can bias by more than a quarter? It is no lower bound, since a longer load
+ * can slow a service down. */
+bool cell_is_rough(const struct pivot_cell *cell);
 struct estimate estimate_of(const struct pivot_cell *cell, double scale);
 struct estimate estimate_at(const struct shown_kpi *kpi, const size_t place[AXIS_N]);
 

@@ -19,7 +19,7 @@ import sys
 
 from studies import Study, cases, draw_between
 
-SIZES = {"up to 10 %": .1, "up to a quarter": .25, "up to a half": .5, "several times too low": 1}
+SIZES = {"up to 10 %": .1, "up to a quarter": .25, "up to a half": .5, "wrong by a factor of two": 1}
 UNSAID = .05
 LONG_ITEMS = 20000
 
@@ -53,7 +53,7 @@ def judge_throughput(rng, scenario):
     text = " ".join(study.call("stats", "s.h5", "--kpi", "throughput_per_s").split())
     stated = max([size for words, size in SIZES.items() if words in text], default=UNSAID)
     study.call("plot", "s.h5", "--kind", "box", "--kpi", "throughput_per_s", "--note", "none", "-o", "f.svg")
-    is_marked = "≥" in (study.path / "f.svg").read_text()
+    is_marked = "≈" in (study.path / "f.svg").read_text()
     found = {"throughputs are covered": error <= stated}
     if error > .3:
         found["low throughputs are marked"] = is_marked

@@ -5,9 +5,6 @@
 #include <math.h>
 #include <stdbool.h>
 
-/* Fewer answers measure mostly how an overloaded service starts, so its steady rate may count so many after the load has ended. */
-#define STEADY_ANSWERS_MIN 300
-
 /* The number of items that a service which keeps up has in progress: on average (Little's law), or at least those that
  * were unanswered at the end, but not `overdue`. Each argument may be NaN. */
 static inline double items_in_progress(double throughput_per_s, double latency_mean_s, double n_under_way)
