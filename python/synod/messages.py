@@ -9,7 +9,8 @@ from typing import NamedTuple
 MARK = "\u2063"  # begins each cell of a table, if SYNOD_MARK_CELLS is set
 # The code of a message that the package must recognise, and the KPIs of a note. Like the patterns below, it also
 # matches text that was wrapped to fit a screen.
-CODE = re.compile("\u2064([^\u2064]*)\u2064")
+CODE_MARK = "\u2064"
+CODE = re.compile(f"{CODE_MARK}([^{CODE_MARK}]*){CODE_MARK}")
 # Places in a scenario that Python wrote, and the lines that quote it.
 PLACE = re.compile(r"^standard input(?::\d+)*: (.*\n)(?: +\d+ \|.*\n +\|.*\n)?", re.MULTILINE)
 FRAME = re.compile(r"^(synod: |--set .*?: (?=error: |note: )|--set .*?: )?(error: |note: )?")
