@@ -188,6 +188,13 @@ static bool has_lost_messages(const struct judged_run *run)
 	return (run->aims->compares_costs || sweeps(run->frame, "network.loss")) && number_of(run, "messages_lost") > 0;
 }
 
+/* Their size matters for the growth of the traffic, and wherever links or CPUs are busy. */
+static bool has_sized_certificates(const struct judged_run *run)
+{
+	const bool is_busy = number_of(run, "card_busy") >= CHANGE_MIN || number_of(run, "processor_busy") >= CHANGE_MIN;
+	return has_shaped_costs(run) && (is_busy || sweeps(run->frame, "validators"));
+}
+
 static bool has_met_slow_nodes(const struct judged_run *run)
 {
 	return has_condition(run->frame, run->row, COMPUTES_UNEVENLY) ||
@@ -203,6 +210,7 @@ static const struct {
 	{"network.transport", has_lost_messages},
 	{"protocol.batch_delay", has_shaped_costs},
 	{"protocol.pre_vote", has_prevented_elections},
+	{"protocol.signatures", has_sized_certificates},
 	{"protocol.timeout_growth", has_grown_timeouts},
 	{"protocol.window", has_pipelined},
 	{"scorer", has_judged_reports},

@@ -249,3 +249,20 @@ TEST(the_line_names_the_transport_if_protocols_repair_losses)
 	expect("$SYNOD run t.yaml --set network.transport=tcp | grep 'is unset'", 1, NULL);
 	expect("$SYNOD run t.yaml --set network.loss=0 | grep 'is unset'", 1, NULL);
 }
+
+TEST(the_line_names_lists_of_signatures_in_a_study_of_scale)
+{
+	write_file("t.yaml", "protocol: jolteon\nworkload: requests\nstop: {items: 10}\nsweep: {validators: [4, 13]}\n");
+	expect("$SYNOD run t.yaml", 0, "`protocol.signatures` is list");
+	expect("$SYNOD run t.yaml --set protocol.signatures=list | grep 'is list'", 1, NULL);
+	expect("$SYNOD run t.yaml --set protocol=raft | grep 'is list'", 1, NULL);
+}
+
+/* With seven reports, no z-score can reach the threshold. */
+TEST(other_kpis_mark_a_time_whose_event_never_came)
+{
+	write_file("t.yaml",
+		"validators: 7\nprotocol: raft\nworkload: dimweight\nstop: {items: 30}\nattacks: [{kind: random, count: 2}]\n"
+		"sweep: {scorer: [iqr, z-score]}\n");
+	expect("$SYNOD run t.yaml | tr '\\n' ' ' | grep -o 'detection_s[^;]*'", 0, "or more");
+}

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """The default training learns as well as one that waits for all gradients: test_learning.py [CASES [FIRST]]
 
-A case has no attackers, may have slow nodes, and states no quorum, staleness or rate. Over five seeds, its mean accuracy
-must be within three points of that with `quorum: n`. A regression may have twice the loss. A twentieth of the cases may
-miss this, but none may diverge unless the training with `quorum: n` does. SYNOD names the program.
+A case has no attackers, may have slow nodes, and states no quorum, staleness or rate. Over five seeds, its mean
+accuracy must be within three points of that with `quorum: n`. A regression may have twice the loss. A twentieth of the
+cases may miss this, but none may diverge unless the training with `quorum: n` does. SYNOD names the program.
 """
 import csv
 import json
