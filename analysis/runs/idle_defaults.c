@@ -69,7 +69,7 @@ struct study_aims study_aims_of(const struct frame *frame)
 {
 	struct pivot points;
 	pivot_open(&points, &(struct pivot_request){frame, .keys = ALL_KEYS});
-	const bool errors_differ = changes(&points, "mae") || changes(&points, "accuracy");
+	const bool errors_differ = changes(&points, "mae") || changes(&points, "accuracy") || changes(&points, "loss");
 	const bool has_attacks = frame_highest(frame, "lies_from_s") >= 0;
 	const bool compares_errors = errors_differ || sweeps(frame, "aggregator") || sweeps(frame, "scorer");
 	const struct study_aims aims = {

@@ -266,3 +266,12 @@ TEST(other_kpis_mark_a_time_whose_event_never_came)
 		"sweep: {scorer: [iqr, z-score]}\n");
 	expect("$SYNOD run t.yaml | tr '\\n' ' ' | grep -o 'detection_s[^;]*'", 0, "or more");
 }
+
+/* The accuracies differ by less than 5 %. */
+TEST(the_line_names_the_aggregator_if_the_sweep_changes_the_loss)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: fltrain, evaluate_every: 100}\n"
+		"sweep: {workload.rounds: [60, 100]}\n");
+	expect("$SYNOD run t.yaml", 0, "`aggregator` is median");
+}
