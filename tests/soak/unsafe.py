@@ -1,14 +1,18 @@
 #!/usr/bin/env python3
-"""Searches twelve unsafe changes to PBFT and Raft with the command that `synod new --like` prints.
+"""Searches unsafe changes to PBFT and Raft with the command that `synod new --like` prints.
 
-    unsafe.py [SEED [BUG ...]]    prints the first failing run of each change, or of the copies with the bug 0
-    unsafe.py --check             tests quickly that new messages are attacked, and that undescribed ones are named
+    unsafe.py [SEEDS [BUG ...]]   prints a table of the searches, for seeds such as 1,2,3; the bug 0 changes nothing
+    unsafe.py --check             tests quickly that new messages are attacked, that undescribed ones are named, and
+                                  that each scenario in unsafe/ breaks its variant but not the original protocol
 
-$SYNOD is the program, and unsafe.diff has the changes.
+$SYNOD is the program, and unsafe.diff has the changes. The bugs from 13 on need at least two changes of leader, and
+unsafe/BUG.yaml shows how. A search uses one thread and ends at its first finding. Its CPU time includes the shrinking.
 """
+import itertools
 import json
 import os
 import re
+import resource
 import subprocess
 import sys
 import tempfile
@@ -18,11 +22,16 @@ CHANGES = {
     "pbft": {1: "backups trust the primary's certificate of commits", 2: "a new view's view changes are not checked",
              3: "a commit states its own weight", 4: "any replica's pre-prepare is accepted",
              5: "the quorum is 2f + 1 for every n", 6: "votes are weighted by local reputation",
-             7: "votes count whatever their digest", 8: "there is no commit phase", 0: "nothing has changed"},
+             7: "votes count whatever their digest", 8: "there is no commit phase",
+             13: "view changes omit null requests",
+             14: "the certificate with fewer signers that were once silent for 16 instances wins",
+             0: "nothing has changed"},
     "raft": {9: "a restart forgets the vote", 10: "a priority overrides the check of logs",
              11: "old terms are committed by counting", 12: "the leader answers reads locally",
+             15: "a leader that returns uses its own last entry as the no-op",
              0: "nothing has changed"}}
 DIFF = Path(__file__).resolve().with_name("unsafe.diff")
+SCHEDULES = DIFF.with_name("unsafe")
 
 
 def synod(*words):
@@ -38,22 +47,47 @@ def make_copies():
     return {name: (words[1].split(" && ")[0], words[3].split()[1:]) for name, words in printed.items()}
 
 
-def measure(seed, bugs):
+def children_cpu_s():
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
+
+
+def measure(seeds, bugs):
+    print("bug\tprotocol\tseed\tresult\tinvariant\truns\tcpu_s\tchange", flush=True)
     for name, (build, search) in make_copies().items():
-        subprocess.run(build, shell=True, check=True)
-        for bug in (bug for bug in CHANGES[name] if not bugs or bug in bugs):
-            result = json.loads(synod(*search, f"--set=protocol.bug={bug}", f"--seed={seed}", "--json", "--force"))
-            found = [f"{one['invariant']} in run {one['first_run']}" for one in result["findings"]
-                     if not one["is_note"]]
-            print(f"seed {seed}, {name} {bug} ({CHANGES[name][bug]}): {', '.join(found) or 'nothing found'}",
-                  flush=True)
+        chosen = [bug for bug in CHANGES[name] if not bugs or bug in bugs]
+        if chosen:
+            subprocess.run(build, shell=True, check=True)
+        for bug, seed in itertools.product(chosen, seeds):
+            began_s = children_cpu_s()
+            result = json.loads(
+                synod(*search, f"--set=protocol.bug={bug}", f"--seed={seed}", "--jobs=1", "--json", "--force"))
+            broken = ",".join(one["invariant"] for one in result["findings"] if not one["is_note"])
+            print(bug, name, seed, "found" if broken else "missed", broken or "-", result["runs"],
+                  f"{children_cpu_s() - began_s:.1f}", CHANGES[name][bug], sep="\t", flush=True)
+
+
+def verdict(schedule, *options):
+    Path("schedule.h5").unlink(missing_ok=True)
+    synod("run", schedule, "-o", "schedule.h5", *options)
+    (run,) = json.loads(synod("show", "schedule.h5", "--json"))["rows"]
+    return run["verdict"]
+
+
+def check_schedules():
+    for name, changes in CHANGES.items():
+        for bug in (bug for bug in changes if bug >= 13):
+            schedule = SCHEDULES / f"{bug}.yaml"
+            variant = [f"--module=my-{name}.so", f"--set=protocol.kind=my-{name}", f"--set=protocol.bug={bug}"]
+            assert verdict(schedule) == "completed", f"{name} does not survive {schedule}"
+            assert verdict(schedule, *variant) == "unsafe", f"{schedule} does not break its variant"
 
 
 def rename_votes():
-    """With the bug 13, votes travel under two new kinds, and nothing else changes."""
+    """With the bug 99, votes travel under two new kinds, and nothing else changes."""
     for path, old, new in [
             ("my-pbft/normal.c", "\tif (BUG(3) && kind == PBFT_COMMIT)",
-             "if (BUG(13)) message->kind += 20;\nif (BUG(3) && kind == PBFT_COMMIT)"),
+             "if (BUG(99)) message->kind += 20;\nif (BUG(3) && kind == PBFT_COMMIT)"),
             ("my-pbft/pbft.c", "\tcase PBFT_DECIDE:", "case PBFT_PREPARE + 20: case PBFT_COMMIT + 20: {"
              "struct message vote = *message; vote.kind -= 20; receive(node, &vote); break; }\ncase PBFT_DECIDE:")]:
         assert old in Path(path).read_text()
@@ -73,13 +107,14 @@ def check():
     Path("votes.yaml").write_text(json.dumps({
         "validators": 10, "workload": "requests", "network": {"latency": {"kind": "exponential", "mean": "10 ms"}},
         "stop": {"items": 200}, "sweep": {"attacks": [[], [{"kind": "withhold", "nodes": [1, 2, 3]}]],
-                                          "protocol": ["pbft", {"kind": "my-pbft", "bug": 13}]}}))
+                                          "protocol": ["pbft", {"kind": "my-pbft", "bug": 99}]}}))
     synod("run", "votes.yaml", "--module", "my-pbft.so", "-o", "votes.h5")
     runs = synod("show", "votes.h5", "--json")
     honest, _, original, renamed = map(float, re.findall(r'"latency_mean_s": ([^,]*)', runs))
     print(f"Under `withhold`, PBFT takes {original:.4f} s, and {renamed:.4f} s with renamed votes.")
     assert renamed == original > 1.5 * honest
-    print("[  PASSED  ] 2 test(s).")
+    check_schedules()
+    print("[  PASSED  ] 3 test(s).")
 
 
 if __name__ == "__main__":
@@ -88,4 +123,4 @@ if __name__ == "__main__":
         if sys.argv[1:] == ["--check"]:
             check()
         else:
-            measure(int(sys.argv[1]) if sys.argv[1:] else 1, [int(bug) for bug in sys.argv[2:]])
+            measure(sys.argv[1].split(",") if sys.argv[1:] else ["1"], [int(bug) for bug in sys.argv[2:]])

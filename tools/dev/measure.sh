@@ -10,7 +10,7 @@
 #   training PYTHON [CASE ...]  measures large trainings beside NumPy 2 with OpenBLAS, which this Python must have
 #   mutants [PATH ...]  plants 100 small random faults in C files, and names those that no test notices; see --help
 #   planted [PROTOCOL [BUG]]  tells which planted bugs a search of 30,000 schedules finds, with three seeds;
-#       `planted variants [SEED [BUG ...]]` searches twelve unsafe changes to copies of PBFT and Raft
+#       `planted variants [SEEDS [BUG ...]]` searches unsafe changes to copies of PBFT and Raft, with seeds such as 1,2
 #   flaws [NAME ...]  the same for the flawed scripts in scenarios/lua/flaws/; also searches the corrected scripts
 #   referee [05 ...]  tests the questions and the README's studies with `--assumptions`; fails on a finding that is not listed
 
