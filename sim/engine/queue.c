@@ -7,6 +7,9 @@
 
 #define BLOCK_CHUNKS 64
 
+/* After queue_expect_delays, one level spans four to eight of the longest delays, so few entries lie beyond it. */
+#define SPAN_BITS 2
+
 /* A small bucket is sorted instead of being distributed. The limit is a sixteenth of the pending entries,
  * within these bounds. With a fixed limit and few pending entries, all of them would be in the current array,
  * where every push is an insertion. */
@@ -14,7 +17,7 @@
 #define SORT_MAX 1024
 /* With has_long_arrays, for buckets of up to 65 us. In longer ones, times may form clusters, which interpolation sorts badly. */
 #define SORT_MAX_LONG 16384
-#define LONG_LEVEL_MAX 2
+#define LONG_SHIFT_MAX 16
 
 /* If insertions have moved this many entries for each one in the current array, its later part returns to the
  * buckets, and SPILL_KEEP entries stay. */
@@ -67,12 +70,27 @@ static struct queue_chunk *take_chunk(struct queue *queue)
 	return chunk;
 }
 
+void queue_expect_delays(struct queue *queue, sim_time longest_ns)
+{
+	assert(queue->buckets == NULL);
+	assert(longest_ns >= 0);
+	/* A level ends SPAN_BITS above the highest bit of the delay, because levels end at the bits 8 l - bias. */
+	const unsigned n_bits = 64 - (unsigned)__builtin_clzll((uint64_t)longest_ns | 1);
+	queue->bias = (8 - (n_bits + SPAN_BITS) % 8) % 8;
+}
+
+/* The lowest bit of a level's digit. */
+static inline unsigned shift_of(const struct queue *queue, unsigned level)
+{
+	return level == 0 ? 0 : 8 * level - queue->bias;
+}
+
 /* The slot for the highest digit in which a time after `last` differs from it. */
 static inline unsigned slot_of(const struct queue *queue, sim_time time)
 {
 	uint64_t difference = (uint64_t)time ^ (uint64_t)queue->last;
-	unsigned level = (63 - (unsigned)__builtin_clzll(difference)) >> 3;
-	return level << 8 | (unsigned)((uint64_t)time >> (level << 3) & 0xff);
+	unsigned level = (63 + queue->bias - (unsigned)__builtin_clzll(difference)) >> 3;
+	return level << 8 | (unsigned)((uint64_t)time >> shift_of(queue, level) & 0xff);
 }
 
 static inline void add_to_bucket(struct queue *queue, struct queue_entry entry)
@@ -84,7 +102,7 @@ static inline void add_to_bucket(struct queue *queue, struct queue_entry entry)
 		struct queue_chunk *fresh = take_chunk(queue);
 		if (chunk == NULL) {
 			bucket->first = fresh;
-			queue->levels |= (uint8_t)(1u << (slot >> 8));
+			queue->levels |= 1u << (slot >> 8);
 			queue->digits[slot >> 8][(slot & 0xff) >> 6] |= UINT64_C(1) << (slot & 63);
 		} else {
 			chunk->next = fresh;
@@ -253,7 +271,7 @@ static struct queue_chunk *take_bucket(struct queue *queue, unsigned slot)
 	queue->counts[level][slot & 0xff] = 0;
 	digits[(slot & 0xff) >> 6] &= ~(UINT64_C(1) << (slot & 63));
 	if ((digits[0] | digits[1] | digits[2] | digits[3]) == 0) {
-		queue->levels &= (uint8_t) ~(1u << level);
+		queue->levels &= ~(1u << level);
 	}
 	return first;
 }
@@ -365,15 +383,15 @@ static void deal_out(struct queue *queue, struct queue_chunk *chunk)
 /* The first time of a slot: the digits of `last` above the slot's digit, the digit itself, then zeros. */
 static inline uint64_t start_of(const struct queue *queue, unsigned slot)
 {
-	unsigned shift = slot >> 8 << 3;
-	uint64_t above = shift == 56 ? 0 : ~((UINT64_C(1) << (shift + 8)) - 1);
+	unsigned shift = shift_of(queue, slot >> 8);
+	uint64_t above = shift >= 56 ? 0 : ~((UINT64_C(1) << (shift + 8)) - 1);
 	return ((uint64_t)queue->last & above) | (uint64_t)(slot & 0xff) << shift;
 }
 
 /* The last time of a slot. */
-static inline sim_time end_of(uint64_t start, unsigned slot)
+static inline sim_time end_of(const struct queue *queue, uint64_t start, unsigned slot)
 {
-	return (sim_time)(start | ((UINT64_C(1) << (slot >> 8 << 3)) - 1));
+	return (sim_time)(start | ((UINT64_C(1) << shift_of(queue, slot >> 8)) - 1));
 }
 
 /* The first time after the current array. */
@@ -400,7 +418,7 @@ static void reach(struct queue *queue, size_t through)
 		unsigned slot = lowest_slot(queue);
 		size_t n = queue->counts[slot >> 8][slot & 0xff];
 		/* `last` stays the same, since the entries that are cut off may precede this bucket. */
-		queue->current_end = end_of((uint64_t)next, slot);
+		queue->current_end = end_of(queue, (uint64_t)next, slot);
 		sort_bucket(queue, take_bucket(queue, slot), n);
 		next = next_bucket(queue);
 	}
@@ -425,7 +443,7 @@ void queue_advance(struct queue *queue)
 	if (limit < SORT_MIN) {
 		limit = SORT_MIN;
 	} else if (limit > SORT_MAX) {
-		size_t most = queue->has_long_arrays && level <= LONG_LEVEL_MAX ? SORT_MAX_LONG : SORT_MAX;
+		size_t most = queue->has_long_arrays && shift_of(queue, level) <= LONG_SHIFT_MAX ? SORT_MAX_LONG : SORT_MAX;
 		limit = limit < most ? limit : most;
 	}
 	struct queue_chunk *chunk = take_bucket(queue, slot);
@@ -435,7 +453,7 @@ void queue_advance(struct queue *queue)
 	}
 	uint64_t start = start_of(queue, slot);
 	queue->last = (sim_time)start;
-	queue->current_end = end_of(start, slot);
+	queue->current_end = end_of(queue, start, slot);
 	sort_bucket(queue, chunk, n);
 	if (queue->n <= FEW) {
 		reach(queue, through);
@@ -450,7 +468,7 @@ void queue_extend(struct queue *queue, size_t n_wanted)
 		if (n > n_wanted) {
 			return;
 		}
-		queue->current_end = end_of(start_of(queue, slot), slot);
+		queue->current_end = end_of(queue, start_of(queue, slot), slot);
 		sort_bucket(queue, take_bucket(queue, slot), n);
 	}
 }

@@ -99,6 +99,9 @@ static void check_mixed(uint64_t seed, size_t n_rounds)
 {
 	struct random_stream stream = stream_make(seed);
 	struct queue queue = {.has_long_arrays = seed % 2 == 1};
+	if (seed % 5 != 0) {
+		queue_expect_delays(&queue, SIM_MS << seed % 8); /* each alignment of the digits */
+	}
 	struct queue_heap heap = {0};
 	static struct queue_entry many[3000];
 	sim_time now = 0;
@@ -240,9 +243,10 @@ TEST(test_few_messages_before_many_timers)
 	queue_heap_finish(&heap);
 }
 
-TEST(test_ends_of_time)
+static void check_ends_of_time(sim_time expected_ns)
 {
 	struct queue queue = {0};
+	queue_expect_delays(&queue, expected_ns);
 	queue_push(&queue, SIM_NEVER, 1);
 	queue_push(&queue, 0, 2);
 	queue_push(&queue, SIM_NEVER - 1, 3);
@@ -255,6 +259,35 @@ TEST(test_ends_of_time)
 	assert_entry(queue_pop(&queue), (struct queue_entry){SIM_NEVER, 4});
 	assert_entry(queue_pop(&queue), (struct queue_entry){SIM_NEVER, 5});
 	queue_finish(&queue);
+}
+
+TEST(test_ends_of_time)
+{
+	for (unsigned bits = 0; bits < 64; bits++) {
+		check_ends_of_time(SIM_NEVER >> bits);
+	}
+}
+
+/* Times of all magnitudes, so that every level is in use, with each alignment of the digits. */
+TEST(test_expected_delays_change_no_order)
+{
+	enum { N = 2000 };
+	static struct queue_entry entries[N];
+	for (unsigned bits = 0; bits < 8; bits++) {
+		struct random_stream stream = stream_make(bits);
+		struct queue queue = {0};
+		queue_expect_delays(&queue, SIM_MS << bits);
+		for (size_t i = 0; i < N; i++) {
+			const unsigned shift = 1 + (unsigned)random_below(&stream, 63);
+			entries[i] = (struct queue_entry){(sim_time)(random_u64(&stream) >> shift), i};
+		}
+		queue_push_many(&queue, entries, N);
+		qsort(entries, N, sizeof(*entries), compare);
+		for (size_t i = 0; i < N; i++) {
+			assert_entry(queue_pop(&queue), entries[i]);
+		}
+		queue_finish(&queue);
+	}
 }
 
 TEST(test_finish_leaves_a_fresh_queue)

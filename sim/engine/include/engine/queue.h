@@ -5,13 +5,14 @@
  * multicast. No time may lie before the last popped one (asserted).
  *
  * The data structure is a monotone radix ladder. Let `last` be a time that no entry precedes. An entry waits
- * in the bucket for the highest 8-bit digit in which its time differs from `last`.
+ * in the bucket for the highest digit in which its time differs from `last`. A digit has 8 bits, except that the
+ * lowest one may be shorter (queue_expect_delays).
  *
  * 1. When all earlier entries are gone, the lowest bucket is taken.
  * 2. A small bucket is sorted into the current array.
  * 3. A large bucket is distributed over lower levels, relative to its smallest time.
  *
- * Each entry moves at most eight times, usually two or three. Buckets keep the order of pushing, and two
+ * Each entry moves at most nine times, usually one to three. Buckets keep the order of pushing, and two
  * entries with equal times always share a bucket, so entries need no sequence number. After: Ahuja, Mehlhorn,
  * Orlin, Tarjan: Faster algorithms for the shortest path problem, JACM 37 (1990), and the ladder queue of
  * Tang, Goh, Thng (TOMACS 2005).
@@ -41,7 +42,7 @@ struct queue_bucket {
 	struct queue_chunk *first, *last;
 };
 
-#define QUEUE_LEVELS 8
+#define QUEUE_LEVELS 9
 #define QUEUE_DIGITS 256
 
 struct queue {
@@ -57,8 +58,9 @@ struct queue {
 	sim_time current_end;
 	sim_time last; /* the reference time of the buckets */
 	sim_time popped;
-	size_t n;       /* all entries */
-	uint8_t levels; /* bit l: a bucket of level l holds entries */
+	size_t n;        /* all entries */
+	unsigned bias;   /* the lowest digit has 8 - bias bits */
+	unsigned levels; /* bit l: a bucket of level l holds entries */
 	uint64_t digits[QUEUE_LEVELS][QUEUE_DIGITS / 64];
 	size_t counts[QUEUE_LEVELS][QUEUE_DIGITS];
 	struct queue_bucket *buckets; /* QUEUE_LEVELS * QUEUE_DIGITS */
@@ -72,6 +74,11 @@ struct queue {
 
 /* A zeroed queue is ready for use. queue_finish leaves a zeroed one. */
 void queue_finish(struct queue *queue);
+
+/* Aligns the digits with the delays of most entries, which are at most `longest_ns`. Such entries then go straight into
+ * buckets that are small enough to be sorted. The order of entries does not depend on this hint. Nothing may have been
+ * pushed yet. */
+void queue_expect_delays(struct queue *queue, sim_time longest_ns);
 
 /* Allocated bytes. O(1). */
 size_t queue_memory(const struct queue *queue);
