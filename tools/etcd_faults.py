@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares the built-in Raft with etcd's Raft library under faults, and prints the table of docs/validation/etcd.md.
+"""Compares the built-in Raft with etcd's Raft library under faults, and prints a table (docs/validation/deployed.md).
 
 Usage: etcd_faults.py SYNOD [GLUE [TEXT]]
 

@@ -2,7 +2,7 @@
 # libraries.sh SYNOD MODULE FOLDER RUNS: measures the three libraries of examples/ beside the built-in Raft, and searches
 # each with one thread. MODULE is the glue of libraft. FOLDER gets the programs and the findings
 # (docs/topics/libraries.md). With `etcd` as RUNS, it only compares the built-in Raft with etcd under faults
-# (docs/validation/etcd.md).
+# (docs/validation/deployed.md).
 set -eu
 synod=$1
 module=$2

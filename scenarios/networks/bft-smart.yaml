@@ -1,7 +1,7 @@
 # How well does PBFT predict a real BFT-SMaRt?
 #
 # These are the cases in which BFT-SMaRt 2.0 was measured behind a proxy that added delays and limited the bandwidth. Nothing is
-# fitted. docs/validation/bft-smart-and-etcd.md has the method and the measurements.
+# fitted. docs/validation/deployed.md has the method and the measurements.
 #
 # BFT-SMaRt runs one consensus instance at a time, which is `window: 1`. The measurements count the replies between `warmup` and
 # `stop.time`. In the lists below, each line holds the values for the same line of `case`.

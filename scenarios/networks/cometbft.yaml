@@ -1,7 +1,7 @@
 # How well does Tendermint predict a real CometBFT?
 #
 # These are the cases in which CometBFT 0.37 was measured behind a proxy that added delays and limited the bandwidth. Nothing is
-# fitted. docs/validation/libhotstuff-and-cometbft.md has the method and the measurements.
+# fitted. docs/validation/deployed.md has the method and the measurements.
 #
 # The timeouts are those that CometBFT ships. Each client is next to one validator, and needs only its reply. The measurements
 # count the replies between `warmup` and `stop.time`. In the lists below, each line holds the values for the same line of

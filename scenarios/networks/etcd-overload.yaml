@@ -1,7 +1,7 @@
 # How well does Raft predict a real etcd under overload, or with a slow follower?
 #
 # These are the cases in which etcd 3.4 was measured behind a proxy that added delays and limited the bandwidth. Nothing is
-# fitted. docs/validation/libhotstuff-and-cometbft.md has the method and the measurements.
+# fitted. docs/validation/deployed.md has the method and the measurements.
 #
 # The clients are next to one member and never retransmit, and validator 0 leads. The measurements count the replies between
 # `warmup` and `stop.time`. In the lists below, each line holds the values for the same line of `case`.

@@ -1,7 +1,7 @@
 # How well does chained HotStuff predict a real libhotstuff?
 #
 # These are the cases in which libhotstuff was measured behind a proxy that added delays and limited the bandwidth. Nothing is
-# fitted. docs/validation/libhotstuff-and-cometbft.md has the method and the measurements.
+# fitted. docs/validation/deployed.md has the method and the measurements.
 #
 # libhotstuff keeps its leader until a timeout expires, and its clients never retransmit. The measurements count the replies
 # between `warmup` and `stop.time`. In the lists below, each line holds the values for the same line of `case`.
