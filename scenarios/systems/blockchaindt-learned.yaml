@@ -2,7 +2,7 @@
 #
 # No formula replaces the model, and about 9 % of each weight is unexplained, so all models err together. Their own error
 # corrupts many decisions, so compare `mae` with the points without attackers. `trees` needs XGBoost.
-# docs/validation/systems.md has the credit and the comparison.
+# docs/validation/systems.md has the credit.
 #
 #   synod run systems/blockchaindt-learned --kpi mae --across attacks
 title: BlockchainDT, parcel weights that only trees predict

@@ -2,7 +2,7 @@
 #
 # The protocols, the attacks, the 30 % of attackers and the two kinds of data are those of BlockchainDT's experiments. Its
 # model is XGBoost, which `trees` needs too. The trees' own error corrupts some decisions, so each attack has a baseline
-# without attackers. docs/validation/systems.md has the credit and the comparison.
+# without attackers. docs/validation/systems.md has the credit.
 #
 #   synod run systems/blockchaindt --kpi latency_mean_s,corruption_rate
 title: BlockchainDT, parcel weights under three protocols and three attacks

@@ -3,7 +3,7 @@
 # Nine honest validators check websites, and report status and latency in ticks. One party keeps the chain. The threshold 0.3
 # is DecenTrack's setting, and the score 1/(1 + ms/300) is that of its code without a model. The latency classes good, ok
 # and noisy and the 200 rounds are those of its script sim/experiment_pow_vs_ml.py. The other numbers are synod's.
-# docs/validation/systems.md has the credit and the comparison.
+# docs/validation/systems.md has the credit.
 #
 #   synod run systems/decentrack --kpi false_reject_rate,reward_gini
 title: DecenTrack, uptime checks with scored ticks

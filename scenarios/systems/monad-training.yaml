@@ -1,8 +1,7 @@
 # Distributed training on Monad: what do four reward rules pay, and how much gas do their contracts use?
 #
 # Five nodes train a model, and contracts record their contributions for three epochs. The pool, the batches of ten and the
-# rules are the system's settings, and synod's gas prices are its estimates. docs/validation/systems.md has the credit and the
-# comparison.
+# rules are the system's settings, and synod's gas prices are its estimates. docs/validation/systems.md has the credit.
 #
 #   synod run systems/monad-training --kpi rewards_paid,reward_gas
 title: Distributed training on Monad, rewards and gas

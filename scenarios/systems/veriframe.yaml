@@ -2,7 +2,7 @@
 #
 # Workers do computing jobs for a reward, and an observer copies the contract's events. It polls every 10 s, which is
 # VeriFrame's setting if its interval is in seconds. Tendermint stands in for StarkNet, and the outage is our addition.
-# docs/validation/systems.md has the credit and the comparison.
+# docs/validation/systems.md has the credit.
 #
 #   synod run systems/veriframe --kpi observer_lag_mean_s,observer_backlog_max
 title: VeriFrame, a job market with an indexer
