@@ -17,7 +17,7 @@ answers() {
 	cat <<END
 # Research questions and answers
 
-This page answers 27 research questions with small simulation studies. Each answer first says what happened in our study and why. It then lists the variations of the study in which the result also held, and those in which it did not. These lists cover only what we tried, so test your own setting before you rely on a result. Questions 01 to 12 come from [BlockchainDT](../validation/systems.md#blockchaindt), a ledger of parcel weights.
+This page answers 27 research questions with small simulation studies. Each answer first says what happened in our study and why. It then lists the variations of the study in which the result also held, and those in which it did not. These lists cover only what we tried, so test your own setting before you rely on a result. Five of the questions continue an earlier one, and are answered directly below it. Questions 01 to 12 come from [BlockchainDT](../validation/systems.md#blockchaindt), a ledger of parcel weights.
 
 Every study ships with synod, and \`synod list scenarios\` shows it under the number of its question. For example, \`synod run questions/08-consistency\` repeats study 08 and tests its [claims](claims.md). The comment at the top of each scenario file gives the options for its variations.
 
@@ -48,6 +48,7 @@ END
 		--kind scaling --kpi latency_mean_s --by protocol --x validators --where node.crypto=ed25519
 	question 02-saturation "How much latency does a high load cost?" \
 		--kind pareto --by case --x workload.arrivals.rate --log y
+	follow_up 13-load "What do 1000 requests a second and sudden bursts do?" --kind series --kpi outstanding --by protocol
 	question 03-optimistic "Can an optimistic path cut the cost of updates that don't conflict?" \
 		--kind line --kpi commit_mean_s --by protocol.fast_path --x workload.conflict --where workload.concurrency=off
 	question 04-liars "How many Byzantine validators corrupt the state?" --kind severity --theory
@@ -59,11 +60,15 @@ END
 	question 09-architecture "What is the smallest system that meets a target?" \
 		--kind heat --kpi within --x validators --by protocol --where attacks.0.count=0
 	question 10-agreement "Does agreement make predictions more accurate?"
+	follow_up 23-classifiers "Does agreement among classifiers beat the best single one?"
 	question 11-drift "Is it noticed if a model becomes worse?"
 	question 12-computing "How much computing do predictions by many validators cost?" \
 		--kind scaling --kpi cpu_per_item_s --by protocol --x validators --where predictor.cost=0.05
-	question 13-load "What do 1000 requests a second and sudden bursts do?" --kind series --kpi outstanding --by protocol
 	question 14-rewards "Which reward rule makes cheating unprofitable?"
+	follow_up 20-selfish "Which reward rule resists selfish contributors?"
+	follow_up 25-copying "When does copying stop paying?" \
+		--kind line --kpi profit_of_attackers --x workload.data.sd --by workload.seal --log x --mark y=0.01229 \
+		--xlabel "movement of the truth in a second" --title "profit of copying"
 	question 15-disputes "What do disputes cost?"
 	question 16-batching "How much gas do batches save?"
 	question 17-training "Which aggregators protect training?" \
@@ -72,15 +77,10 @@ END
 		--kind line --kpi job_profit_lazy --x workload.checks --where workload.verify=spot-check --mark y=0.005 \
 		--xlabel "share of results checked" --ylabel "profit from a job (ether)" --title "profit of a lazy worker"
 	question 19-worst-aggregator "Which aggregator has the best worst case?" --kind severity --kpi mae
-	question 20-selfish "Which reward rule resists selfish contributors?"
+	follow_up 26-deployed "Which deployed aggregator has the least error under the worst attack?" \
+		--kind box --kpi mae --by aggregator --log y --where "attacks=[{kind: adaptive, nodes: [0, 1, 2], reach: 30, steps: 2}]"
 	question 21-clever-liar "Which protocol loses most service to one attacker?"
 	question 22-moving-truth "How much error does latency add when the truth moves?"
-	question 23-classifiers "Does agreement among classifiers beat the best single one?"
 	question 24-one-round "What does n > 5f buy, and what does it cost?"
-	question 25-copying "When does copying stop paying?" \
-		--kind line --kpi profit_of_attackers --x workload.data.sd --by workload.seal --log x --mark y=0.01229 \
-		--xlabel "movement of the truth in a second" --title "profit of copying"
-	question 26-deployed "Which deployed aggregator has the least error under the worst attack?" \
-		--kind box --kpi mae --by aggregator --log y --where "attacks=[{kind: adaptive, nodes: [0, 1, 2], reach: 30, steps: 2}]"
 	question 27-backdoor "Which defence stops a backdoor?" --kind box --kpi backdoor_success --by aggregator
 }

@@ -416,11 +416,11 @@ referee() {
 # question NAME TITLE OPTION...: runs scenarios/questions/NAME.yaml and answers it. If there are options, their figure follows
 # the first paragraph. The answer of a question that was not chosen stays as it is.
 question() {
-	name=$1 title=$2 heading="## ${1%%-*}. "
+	name=$1 title=$2 heading="${level:-##} ${1%%-*}. "
 	shift 2
 	echo
 	if [ -n "$chosen" ] && [ "${chosen#*"${name%%-*}"}" = "$chosen" ]; then
-		awk -v heading="$heading" '/^## / { on = index($0, heading) == 1 } on' "$page"
+		awk -v heading="$heading" '/^##+ / { on = index($0, heading) == 1 } on' "$page"
 		return
 	fi
 	runs "$name"
@@ -437,6 +437,13 @@ question() {
 	if [ -n "$(neighbours)" ]; then
 		referee
 	fi
+}
+
+# follow_up NAME TITLE OPTION...: the same for a question that continues the previous one, and becomes its subsection.
+follow_up() {
+	level='###'
+	question "$@"
+	level=''
 }
 
 . tools/answers.sh

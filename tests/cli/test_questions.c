@@ -54,11 +54,11 @@ TEST(each_has_an_answer_in_three_parts)
 	for (size_t i = 0; i < questions.gl_pathc; i++) {
 		char heading[8];
 		const char *name = strrchr(questions.gl_pathv[i], '/') + 1;
-		snprintf(heading, sizeof(heading), "\n## %.2s", name);
+		snprintf(heading, sizeof(heading), "## %.2s.", name);
 		const char *begin = strstr(page, heading);
 		assert_non_null(begin);
 		begin = strchr(begin + 1, '\n');
-		const char *end = strstr(begin, "\n## ");
+		const char *end = strstr(begin, "\n##");
 		char *section = end == NULL ? strdup(begin) : strndup(begin, (size_t)(end - begin));
 		const char *held = strstr(section + strspn(section, "\n"), "\n**Where it also held.**");
 		if (held == NULL || strstr(held, "\n**Where it did not hold.**") == NULL) {
