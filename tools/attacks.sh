@@ -1,6 +1,7 @@
 #!/bin/sh
-# Prints the table of docs/topics/adversaries.md: how each protocol fares under each attack. Attacks that have the same
-# effect on all protocols are not in the table, but in a line below it.
+# Prints a table of how each protocol fares under each attack, which docs/topics/adversaries.md summarises. Attacks that have
+# the same effect on all protocols are not in the table, but in a line below it. A protocol is `slow` if its mean latency more
+# than doubles, and `-` means that the attack does not apply to it.
 #
 #   sh tools/attacks.sh [SYNOD]      some minutes
 set -eu
