@@ -163,7 +163,7 @@ static double coverage(double sigma, bool lognormal, double *mean_n)
 	return n_held / 2000.0;
 }
 
-/* docs/topics/statistics.md has these numbers. */
+/* docs/guide/sweeps.md has these numbers. */
 TEST(intervals_hold_what_they_say)
 {
 	static const struct {
