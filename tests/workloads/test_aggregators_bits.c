@@ -73,6 +73,30 @@ TEST(medians_and_trimmed_means_follow_the_heap_sort)
 	}
 }
 
+/* Every length around the limits of the sorting methods, with random, tied, ascending and descending values. */
+TEST(single_columns_follow_the_heap_sort)
+{
+	enum { LONGEST = 140, N_KINDS = 6 };
+	static const double few[] = {1, 2, -1, 0., INFINITY, -INFINITY, DBL_MAX, -0.};
+	struct random_stream stream = random_stream_make(6, RANDOM_ITEM, 0);
+	for (uint32_t n = 1; n <= LONGEST; n++) {
+		for (int kind = 0; kind < N_KINDS; kind++) {
+			double values[LONGEST], expected[LONGEST], sorted[LONGEST], median;
+			for (uint32_t i = 0; i < n; i++) {
+				const double of_kind[N_KINDS] = {random_normal(&stream), few[random_below(&stream, 3)],
+					few[random_below(&stream, 7)], few[random_below(&stream, 8)], i, -1. - i};
+				values[i] = expected[i] = of_kind[kind];
+			}
+			gsl_sort(expected, 1, n);
+			sorted_copy(values, n, sorted);
+			assert_memory_equal(sorted, expected, n * sizeof(*sorted));
+			rows_median(&(struct rows){.n = n, .dims = 1, .values = values}, &median, &arena);
+			assert_true(median == sorted_median(expected, n) || isnan(sorted_median(expected, n)));
+			assert_bits(median_in_place(values, n), sorted_median(expected, n));
+		}
+	}
+}
+
 /* Between the calls, some rows change, and their number too. */
 TEST(a_kept_order_is_that_of_a_new_sort)
 {
