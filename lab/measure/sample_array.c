@@ -4,6 +4,7 @@
 #include "base/sort_order.h"
 #include "sim/real.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -21,19 +22,24 @@ void samples_finish(struct samples *samples)
 
 #define DIGIT_BITS 11
 #define DIGITS (1u << DIGIT_BITS)
+#define SHORT_DIGIT_BITS 7 /* for fewer than DIGITS / 4 samples, where most time would go to the empty places */
+#define COMPARED_MAX 32    /* so few samples are sorted faster by comparing them */
 
 /* Copies the values to `to`, sorted by one digit of their difference from the minimum. */
-static void sort_digit(const int64_t *from, int64_t *to, size_t n, int64_t min, unsigned shift)
+static void sort_digit(const int64_t *from, int64_t *to, size_t n, int64_t min, unsigned shift, unsigned n_bits)
 {
-	size_t places[DIGITS + 1] = {0};
+	assert(n_bits <= DIGIT_BITS);
+	const size_t mask = ((size_t)1 << n_bits) - 1;
+	size_t places[DIGITS + 1];
+	memset(places, 0, (mask + 2) * sizeof(*places));
 	for (size_t i = 0; i < n; i++) {
-		places[(((uint64_t)from[i] - (uint64_t)min) >> shift) % DIGITS + 1]++;
+		places[((((uint64_t)from[i] - (uint64_t)min) >> shift) & mask) + 1]++;
 	}
-	for (unsigned digit = 1; digit < DIGITS; digit++) {
+	for (size_t digit = 1; digit <= mask; digit++) {
 		places[digit] += places[digit - 1];
 	}
 	for (size_t i = 0; i < n; i++) {
-		to[places[(((uint64_t)from[i] - (uint64_t)min) >> shift) % DIGITS]++] = from[i];
+		to[places[(((uint64_t)from[i] - (uint64_t)min) >> shift) & mask]++] = from[i];
 	}
 }
 
@@ -43,7 +49,7 @@ void samples_sort(struct samples *samples)
 {
 	size_t n = samples->n;
 	int64_t *values = samples->values;
-	if (n < DIGITS / 4) {
+	if (n <= COMPARED_MAX) {
 		sort_stable(values, n, sizeof(*values), order_integers);
 		return;
 	}
@@ -55,8 +61,9 @@ void samples_sort(struct samples *samples)
 	}
 	uint64_t span = (uint64_t)max - (uint64_t)min;
 	int64_t *from = values, *to = other;
-	for (unsigned shift = 0; shift < 64 && span >> shift != 0; shift += DIGIT_BITS) {
-		sort_digit(from, to, n, min, shift);
+	const unsigned n_bits = n < DIGITS / 4 ? SHORT_DIGIT_BITS : DIGIT_BITS;
+	for (unsigned shift = 0; shift < 64 && span >> shift != 0; shift += n_bits) {
+		sort_digit(from, to, n, min, shift, n_bits);
 		int64_t *sorted = to;
 		to = from;
 		from = sorted;
