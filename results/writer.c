@@ -166,13 +166,28 @@ static hid_t row_type(const struct table_schema *schema, const size_t *widths, s
 	return row;
 }
 
+/* Shuffling groups the bytes of numbers that change little between rows, but it tears apart the texts that rows repeat.
+ * Texts fill 80 % of a row of `violations`, and shuffling makes that table 2.5 times as large and three times as slow to
+ * compress. With 60 % of texts, as in some tables `runs`, it makes little difference, so we chose two thirds as the limit. */
+static bool gains_from_shuffling(const struct writer *writer, enum table_id table)
+{
+	const struct table_schema *schema = &writer->schemas[table];
+	size_t text_bytes = 0;
+	for (size_t i = 0; i < schema->n_columns; i++) {
+		if (schema->columns[i].type == COLUMN_STRING) {
+			text_bytes += writer->extents[table].widths[i];
+		}
+	}
+	return 3 * text_bytes < 2 * writer->tables[table].row_bytes;
+}
+
 /* Creates a table's dataset.
  *
  * Uncompressed datasets are contiguous, and their space is allocated at once, so that the layout does not
  * depend on the order in which buffers fill up. They have no fill values and no creation time.
  *
- * Compressed datasets consist of chunks with as many rows as the buffer. Bytes are shuffled before
- * compression, which groups bytes that change little between rows. Rows and chunks are in order of runs. */
+ * Compressed datasets consist of chunks with as many rows as the buffer. Rows and chunks are in order
+ * of runs. */
 static hid_t dataset_create(struct writer *writer, enum table_id table)
 {
 	hsize_t n_rows = writer->extents[table].n_rows;
@@ -181,7 +196,9 @@ static hid_t dataset_create(struct writer *writer, enum table_id table)
 	if (writer->packs && n_rows > 0) {
 		hsize_t n_chunk = writer->tables[table].n_rows_max;
 		H5Pset_chunk(properties, 1, &n_chunk);
-		H5Pset_shuffle(properties);
+		if (gains_from_shuffling(writer, table)) {
+			H5Pset_shuffle(properties);
+		}
 		H5Pset_deflate(properties, DEFLATE_LEVEL);
 	} else {
 		H5Pset_layout(properties, H5D_CONTIGUOUS);

@@ -137,6 +137,44 @@ TEST_WITH(a_long_scenario_and_no_rows_are_possible, folder_setup, folder_teardow
 	free(scenario);
 }
 
+TEST_WITH(only_tables_of_numbers_are_shuffled, folder_setup, folder_teardown)
+{
+	const char *path = in_folder(state, "x.h5");
+	static const struct column columns[] = {{"run", COLUMN_INT, "", "index"}, {"detail", COLUMN_STRING, "", "text"}};
+	const struct table_schema schemas[TABLES_MAX] = {[TABLE_RUNS] = {2, columns}, [TABLE_DECISIONS] = {2, columns}};
+	const char *const texts[] = {"a text that is longer than a number", "short"};
+	const enum table_id tables[] = {TABLE_RUNS, TABLE_DECISIONS};
+	struct results_header header = fixture_header;
+	header.compress = true;
+	struct results_error error;
+	struct journal *journal = journal_open(path, &header, schemas, 1, false, &error);
+	assert_non_null(journal);
+	struct run_blocks blocks = {0};
+	for (int i = 0; i < 2; i++) {
+		block_append(
+			&blocks.tables[tables[i]], &schemas[tables[i]], (union cell[]){{.integer = 0}, {.string = texts[i]}});
+	}
+	assert_true(journal_append(journal, 0, &blocks, &error));
+	run_blocks_finish(&blocks);
+	must_complete(journal);
+	struct results_file *file = must_read(path);
+	assert_true(results_header(file)->compress);
+	for (int i = 0; i < 2; i++) {
+		const struct block *block = stored_table(file, tables[i], NULL, &error);
+		assert_string_equal(block->text + block->cells[1], texts[i]);
+	}
+	results_close(file);
+	hid_t opened = H5Fopen(path, H5F_ACC_RDONLY, H5P_DEFAULT);
+	for (int i = 0; i < 2; i++) {
+		hid_t dataset = H5Dopen2(opened, i == 0 ? "runs" : "decisions", H5P_DEFAULT);
+		hid_t properties = H5Dget_create_plist(dataset);
+		assert_int_equal(H5Pget_nfilters(properties), 1 + i); /* deflate, with or without shuffle */
+		H5Pclose(properties);
+		H5Dclose(dataset);
+	}
+	H5Fclose(opened);
+}
+
 /* A time would make two runs of one scenario differ, but only when they fall into different
  * seconds. */
 TEST_WITH(nothing_has_a_time, folder_setup, folder_teardown)
