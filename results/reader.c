@@ -102,12 +102,9 @@ static char *read_string(hid_t object, hid_t type, hid_t space, read_value *read
 	return text;
 }
 
-/* Returns the text of a scalar string attribute, or NULL. The caller frees it. */
-static char *read_text(hid_t object, const char *name)
+/* Returns the text of an attribute that exists, or NULL if it is no scalar string. The caller frees it. */
+static char *read_existing_text(hid_t object, const char *name)
 {
-	if (H5Aexists(object, name) <= 0) {
-		return NULL;
-	}
 	hid_t attribute = H5Aopen(object, name, H5P_DEFAULT);
 	hid_t type = H5Aget_type(attribute), space = H5Aget_space(attribute);
 	char *text = read_string(attribute, type, space, read_attribute);
@@ -115,6 +112,11 @@ static char *read_text(hid_t object, const char *name)
 	H5Tclose(type);
 	H5Aclose(attribute);
 	return text;
+}
+
+static char *read_text(hid_t object, const char *name)
+{
+	return H5Aexists(object, name) > 0 ? read_existing_text(object, name) : NULL;
 }
 
 /* Joins the parts that write_long_text has made. NULL: the file has none. */
@@ -219,25 +221,42 @@ static bool read_header(struct results_file *file, struct results_error *error)
 
 /* --- Schemas --- */
 
-static char *column_attribute(hid_t dataset, const char *kind, const char *column)
+static herr_t collect_text(hid_t dataset, const char *name, const H5A_info_t *info, void *texts)
 {
-	size_t bytes = strlen(kind) + strlen(column) + 2;
-	char *name = memory_resize(NULL, bytes);
-	snprintf(name, bytes, "%s.%s", kind, column);
-	char *text = read_text(dataset, name);
+	char *text = read_existing_text(dataset, name);
+	if (text != NULL) {
+		settings_put(texts, ALL_POINTS, name, text);
+	}
+	free(text);
+	return 0;
+}
+
+/* Reads all texts of a table by their names. HDF5 would scan all attributes for each one that a column does not have. */
+static struct point_settings *read_all_texts(hid_t dataset)
+{
+	struct point_settings *texts = settings_create();
+	H5Aiterate2(dataset, H5_INDEX_NAME, H5_ITER_NATIVE, NULL, collect_text, texts);
+	return texts;
+}
+
+static char *column_attribute(const struct point_settings *texts, const char *kind, const char *column)
+{
+	char *name = memory_resize(NULL, strlen(kind) + strlen(column) + 2);
+	stpcpy(stpcpy(stpcpy(name, kind), "."), column);
+	char *text = memory_copy_text(settings_get(texts, 0, name));
 	free(name);
-	return text ? text : memory_copy_text("");
+	return text;
 }
 
 /* Reads the description of a column. Older files have no label and sort. */
-static void read_column_texts(hid_t dataset, const char *name, struct column *column)
+static void read_column_texts(const struct point_settings *texts, const char *name, struct column *column)
 {
 	column->name = memory_copy_text(name);
-	column->unit = column_attribute(dataset, "unit", name);
-	column->help = column_attribute(dataset, "help", name);
-	column->label = column_attribute(dataset, "label", name);
-	column->share_of = column_attribute(dataset, "share_of", name);
-	char *sort = column_attribute(dataset, "sort", name), *better = column_attribute(dataset, "better", name);
+	column->unit = column_attribute(texts, "unit", name);
+	column->help = column_attribute(texts, "help", name);
+	column->label = column_attribute(texts, "label", name);
+	column->share_of = column_attribute(texts, "share_of", name);
+	char *sort = column_attribute(texts, "sort", name), *better = column_attribute(texts, "better", name);
 	for (unsigned i = 0; i < SORT_N; i++) {
 		column->sort = strcmp(sort, column_sorts[i]) == 0 ? i : column->sort;
 	}
@@ -278,6 +297,7 @@ static bool read_columns(struct results_file *file, enum table_id table, hid_t s
 	it->schema.columns = columns;
 	it->fields = memory_zeroed((size_t)n, sizeof(*it->fields));
 	hid_t *types = memory_zeroed((size_t)n, sizeof(*types));
+	struct point_settings *texts = read_all_texts(it->dataset);
 	bool known = true;
 	for (int i = 0; i < n && known; i++) {
 		char *name = H5Tget_member_name(stored, (unsigned)i);
@@ -285,7 +305,7 @@ static bool read_columns(struct results_file *file, enum table_id table, hid_t s
 		types[i] = member_type(member, &columns[i], &it->fields[i]);
 		known = types[i] >= 0;
 		if (known) {
-			read_column_texts(it->dataset, name, &columns[i]);
+			read_column_texts(texts, name, &columns[i]);
 			it->schema.n_columns++;
 			it->fields[i].offset = it->row_bytes;
 			it->fields[i].bytes = H5Tget_size(types[i]);
@@ -311,6 +331,7 @@ static bool read_columns(struct results_file *file, enum table_id table, hid_t s
 		H5Tclose(types[i]);
 	}
 	free(types);
+	settings_destroy(texts);
 	return known;
 }
 

@@ -172,7 +172,11 @@ const char *settings_get(const struct point_settings *settings, size_t point, co
 const char *settings_below(const struct point_settings *settings, size_t point, const char *group, const char *name)
 {
 	char key[SETTING_KEY_BYTES];
-	snprintf(key, sizeof(key), "%s.%s", group, name);
+	if (strlen(group) + strlen(name) + 2 <= sizeof(key)) {
+		stpcpy(stpcpy(stpcpy(key, group), "."), name); /* snprintf would take longer than the search */
+	} else {
+		snprintf(key, sizeof(key), "%s.%s", group, name);
+	}
 	return settings_get(settings, point, key);
 }
 
