@@ -59,6 +59,9 @@ void sweep_name_point(const struct sweep *sweep, size_t point, struct text *out)
  * that the remaining settings can be checked. */
 const struct tree *sweep_point(const struct sweep *sweep, struct arena *arena, const struct tree *root, size_t point,
 	struct diagnostics *diagnostics);
+/* The value of a setting in that scenario, or NULL. This is faster, since it leaves the other top-level keys alone. */
+const struct tree *sweep_value_at(const struct sweep *sweep, struct arena *arena, const struct tree *root, size_t point,
+	const char *path, struct diagnostics *diagnostics);
 
 /* Sets a key from the command line. If the key is swept, the sweep is dropped with a remark. A key below a
  * swept key is set in each of its values. A sweep on the command line must come first, and its keys cannot be

@@ -1,5 +1,6 @@
 /* Sweeps: the points, their values and labels, and what the command line does to them. */
 #include "fakes.h"
+#include "scenarios/as_data.h"
 
 #include <stdio.h>
 
@@ -43,6 +44,21 @@ TEST(test_cross_product)
 	assert_string_equal(scenario_point(file, 2)->protocol.plugin->name, "raft");
 	assert_int_equal(scenario_point(file, 3)->n_faulty, 3);
 	assert_int_equal(scenario_point(file, 1)->n_faulty, 0);
+	scenario_close(file);
+}
+
+/* A value may come from the root, from a swept key, or from a swept value above it. */
+TEST(test_what_a_point_says)
+{
+	struct scenario_file *file = read_right(
+		ATTACKED "sweep: {protocol: [{kind: pbft, batch: 7}, pbft], attacks.0.epsilon: [0.2, 0.3]}\n", NULL, 0);
+	for (size_t i = 0; i < 4; i++) {
+		assert_int_equal(scenario_says(file, i, "protocol.batch", "7", false), i < 2);
+		assert_int_equal(scenario_leaves_auto(file, i, "protocol.batch"), i >= 2);
+		assert_true(scenario_says(file, i, "attacks.0.epsilon", i % 2 == 0 ? "0.2" : "0.3", false));
+		assert_true(scenario_says(file, i, "attacks.0.fraction", "0.1", false));
+		assert_true(scenario_says(file, i, "validators", "4", false));
+	}
 	scenario_close(file);
 }
 
