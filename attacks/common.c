@@ -130,6 +130,30 @@ uint32_t attack_number(const struct attack_common *common, uint32_t n_validators
 	return common->fraction >= 0 ? count_within_bounds(common->fraction, n_validators) : (uint32_t)common->count;
 }
 
+/* The order in which attackers are drawn. The other validators keep their order if some move to the end, so runs with and
+ * without a crash share as many attackers as possible. */
+static const uint32_t *drawn_order(const struct attack_common *common, uint64_t seed, uint32_t n, struct arena *arena)
+{
+	uint32_t *shuffled = arena_array(arena, uint32_t, n);
+	struct random_stream stream = random_stream_make(seed, RANDOM_ADVERSARY, 0);
+	random_permutation(&stream, shuffled, n);
+	if (common->drawn_last.n == 0) {
+		return shuffled;
+	}
+	bool *is_last = arena_array(arena, bool, n);
+	uint32_t n_first = n;
+	for (size_t i = 0; i < common->drawn_last.n && common->drawn_last.nodes[i] < n; i++) {
+		is_last[common->drawn_last.nodes[i]] = true;
+		n_first--;
+	}
+	uint32_t *order = arena_array(arena, uint32_t, n), next_first = 0, next_last = n_first;
+	for (uint32_t i = 0; i < n; i++) {
+		order[is_last[shuffled[i]] ? next_last++ : next_first++] = shuffled[i];
+	}
+	assert(next_first == n_first);
+	return order;
+}
+
 /* Marks the first nodes of the attack: `share`, in [0, 1], of the number at full strength. */
 static void mark(
 	const struct attack_common *common, double share, uint64_t seed, uint32_t n_validators, bool *attackers)
@@ -147,9 +171,7 @@ static void mark(
 		return;
 	}
 	struct arena scratch = {0};
-	uint32_t *order = arena_array(&scratch, uint32_t, n_validators);
-	struct random_stream stream = random_stream_make(seed, RANDOM_ADVERSARY, 0);
-	random_permutation(&stream, order, n_validators);
+	const uint32_t *order = drawn_order(common, seed, n_validators, &scratch);
 	uint32_t n = attack_count(share, attack_number(common, n_validators));
 	for (uint32_t i = 0; i < n; i++) {
 		attackers[order[i]] = true;
@@ -185,10 +207,7 @@ const uint32_t *attack_ranks(const struct attack_common *common, uint64_t seed, 
 {
 	struct arena scratch = {0};
 	uint32_t *ranks = memset(arena_array(arena, uint32_t, n), 0xff, n * sizeof(*ranks));
-	uint32_t *drawn = arena_array(&scratch, uint32_t, n);
-	struct random_stream stream = random_stream_make(seed, RANDOM_ADVERSARY, 0);
-	random_permutation(&stream, drawn, n);
-	const uint32_t *order = common->nodes.given ? common->nodes.nodes : drawn;
+	const uint32_t *order = common->nodes.given ? common->nodes.nodes : drawn_order(common, seed, n, &scratch);
 	for (uint32_t i = 0; i < attack_number(common, n); i++) {
 		assert(order[i] < n);
 		ranks[order[i]] = i;

@@ -309,7 +309,7 @@ const struct fault fault_cut = {
 /* flap */
 
 static const struct param flap_params[] = {
-	FAULT_NODES(struct fault_flap, nodes, "nodes", 0,
+	FAULT_VICTIMS(struct fault_flap, 0,
 		"validators whose links all go down, in both directions, or `leader` for the validator that leads "
 		"when the fault begins"),
 	FAULT_NODES(struct fault_flap, from, "from_nodes", 0,
@@ -412,7 +412,7 @@ const struct fault fault_flap = {
 /* isolate */
 
 static const struct param isolate_params[] = {
-	FAULT_NODES(struct fault_isolate, nodes, "nodes", PARAM_REQUIRED,
+	FAULT_VICTIMS(struct fault_isolate, PARAM_REQUIRED,
 		"validators that are each cut off from all others, or `leader` for the validator that leads when the "
 		"fault begins"),
 	{PARAM(BOOL, "follow", struct fault_isolate, follow), .fallback = "off",

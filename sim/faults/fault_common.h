@@ -45,6 +45,12 @@
 		PARAM(NODES, key, type, field), .flags = required, .help = what \
 	}
 
+/* The key `nodes` of a fault that stops these validators or cuts them off. */
+#define FAULT_VICTIMS(type, required, what) \
+	{ \
+		PARAM(NODES, "nodes", type, nodes), .flags = required, .facts = "lists victims", .help = what \
+	}
+
 /* Is the latency `none`, or not given? */
 static inline bool adds_nothing(const struct plugin_value *delay)
 {

@@ -271,6 +271,29 @@ TEST(test_fractions_nest)
 	assert_true(seeds_differ);
 }
 
+/* Runs with and without a crash are compared in pairs, so they must share all attackers that do not crash. */
+TEST(test_crashed_validators_are_drawn_last)
+{
+	static const uint32_t crashed[] = {0, 4, 8, 11}; /* 11 is no candidate, as if it had no vote */
+	for (uint64_t seed = 0; seed < 50; seed++) {
+		for (uint32_t count = 0; count <= 10; count++) {
+			struct attack_common common = {.fraction = -1, .count = count};
+			bool usual[10], attackers[10];
+			attack_nodes(&common, seed, 10, usual);
+			common.drawn_last = (struct node_list){.n = 4, .nodes = crashed};
+			attack_nodes(&common, seed, 10, attackers);
+			uint32_t n = 0, n_crashed = 0;
+			for (uint32_t i = 0; i < 10; i++) {
+				n += attackers[i];
+				n_crashed += attackers[i] && i % 4 == 0;
+				assert_true(attackers[i] || !usual[i] || i % 4 == 0);
+			}
+			assert_int_equal(n, count);
+			assert_int_equal(n_crashed, count > 7 ? count - 7 : 0);
+		}
+	}
+}
+
 /* The same ones first, a share of them that grows with time; none outside the window. */
 TEST(test_ramp)
 {

@@ -316,6 +316,19 @@ TEST(faulty_follows_the_attackers)
 		1, "got 5");
 }
 
+/* Each attacker adds 10 to the sum of the reports, so a mean over the replications shows whether all attackers always report. */
+TEST(drawn_attackers_are_not_the_validators_that_fail)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nreplications: 12\nstop: {items: 2}\naggregator: mean\n"
+		"workload: {kind: vector, noise: 0, quorum: n, deadline: 9 s}\nattacks: [{kind: targeted, count: 2, offset: 10}]\n"
+		"faults: [{kind: crash, nodes: [5, 6]}]\n");
+	expect_mean("mae", "", 2 * 10 / 5., 1e-9);
+	expect_mean("mae", "--set faults.0.kind=isolate", 2 * 10 / 5., 1e-9);
+	expect_mean("mae", "--set faults.0.nodes=leader", 2 * 10 / 6., 1e-9);
+	expect_mean("mae", "--set attacks.0.count=6", 10, 1e-9);
+}
+
 TEST(a_generated_regression_learns_from_words_at_any_level)
 {
 	expect(

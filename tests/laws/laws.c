@@ -186,7 +186,19 @@ static enum ruling no_attackers(struct attempt *attempt)
 	return is_excused ? LAW_IRRELEVANT : ruling;
 }
 
-/* A further fault whose `from` lies after `stop.time` changes no result. */
+/* Does the second scenario keep its attackers from more validators than the first? Both have the same attacks. */
+static bool draws_differ(const struct scenario *one, const struct scenario *other)
+{
+	bool differ = false;
+	for (size_t i = 0; i < one->attacks.n; i++) {
+		const struct attack_common *before = one->attacks.values[i].settings,
+								   *after = other->attacks.values[i].settings;
+		differ |= before->drawn_last.n != after->drawn_last.n;
+	}
+	return differ;
+}
+
+/* A further fault whose `from` lies after `stop.time` changes no result, unless it changes the draw of the attackers. */
 static enum ruling late_faults(struct attempt *attempt)
 {
 	struct example *example = &attempt->example;
@@ -203,7 +215,9 @@ static enum ruling late_faults(struct attempt *attempt)
 	draft_put(&example->draft, key, "1000 s");
 	path_join(key, path, "until");
 	draft_put(&example->draft, key, "1001 s");
-	return all_is_same(attempt, true, EXACTLY);
+	const enum ruling ruling = all_is_same(attempt, true, EXACTLY);
+	const bool has_run = ruling == LAW_BROKEN && attempt->after.file != NULL;
+	return has_run && draws_differ(attempt->before.scenario, attempt->after.scenario) ? LAW_IRRELEVANT : ruling;
 }
 
 /* The reports of one item that count. */

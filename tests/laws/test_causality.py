@@ -142,6 +142,8 @@ def exception_of(scenario: Part, part: Part) -> str:
         return "Gasper"
     if protocol in IN_LUA and part["kind"] in ("disk", "slow-disk"):
         return "disks in Lua"
+    if part["kind"] in ("crash", "pause", "flap", "isolate") and any("count" in each for each in scenario["attacks"]):
+        return "drawn attackers"
     return ""
 
 
