@@ -1,4 +1,4 @@
-/* See acted_timers.h. docs/reference/default-rules.md states the rules for users. */
+/* See acted_timers.h. The thresholds were chosen by hand. */
 #include "analysis/acted_timers.h"
 
 #include "idle_defaults.h"
@@ -57,6 +57,15 @@ static bool has_expired_in_vain(const struct frame *frame, size_t row)
 
 bool timer_is_excused(const struct frame *frame, size_t row, const char *key)
 {
+	/* These timers of Tendermint end a round that has failed. If all rounds succeed, they expire only at validators whose
+	 * votes nobody needs. */
+	if (words_have("protocol.timeout_prevote protocol.timeout_precommit", key)) {
+		return run_number(frame, row, "leader_changes") == 0;
+	}
+	/* One timer ends each transfer, so its wait shows the outages only if transfers take no time. */
+	if (strcmp(key, DEFAULT_OF_STORE) == 0) {
+		return has_condition(frame, row, HAS_SLOW_STORE);
+	}
 	return strcmp(leader_timer_key(frame, row), key) == 0 &&
 		(has_awaited_end_of_fault(frame, row) || has_expired_in_vain(frame, row));
 }
@@ -92,6 +101,8 @@ struct timer_shares timer_shares_of(const struct frame *frame, size_t row, const
 	return (struct timer_shares){
 		.waited = waited <= 0 || only_ticks || timer_is_excused(frame, row, key) ? 0 : waited,
 		.sent = fmax(run_share(frame, row, key, DEED_SENT), 0),
+		.omitted = fmax(
+			run_share(frame, row, key, strcmp(key, "workload.deadline") == 0 ? DEED_LIMITED : DEED_DISCARDED), 0),
 	};
 }
 
@@ -110,7 +121,7 @@ static bool has_timed_change_of_leader(const struct frame *frame, size_t row, co
 bool timer_has_acted(const struct frame *frame, size_t row, const char *key)
 {
 	const struct timer_shares shares = timer_shares_of(frame, row, key);
-	if (shares.waited >= WAITED_MIN || shares.sent >= SENT_MIN) {
+	if (shares.waited >= WAITED_MIN || shares.omitted >= WAITED_MIN || shares.sent >= SENT_MIN) {
 		return true;
 	}
 	return has_timed_change_of_leader(frame, row, key) ||

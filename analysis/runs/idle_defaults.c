@@ -185,7 +185,32 @@ static bool has_prevented_elections(const struct judged_run *run)
 
 static bool has_lost_messages(const struct judged_run *run)
 {
-	return (run->aims->compares_costs || sweeps(run->frame, "network.loss")) && number_of(run, "messages_lost") > 0;
+	const bool has_remark = frame_setting(run->frame, run->row, PHRASE(DEFAULT_REMARKS ".%s", run->key))[0] != '\0';
+	const bool matters = has_remark || run->aims->compares_costs || sweeps(run->frame, "network.loss");
+	return matters && number_of(run, "messages_lost") > 0;
+}
+
+static bool has_stalled(const struct judged_run *run)
+{
+	return frame_ending(run->frame, run->row).verdict == VERDICT_STALLED;
+}
+
+double run_server_load(const struct frame *frame, size_t row)
+{
+	const double message_s = strtod(frame_setting(frame, row, SERVER_MESSAGE), NULL);
+	const double client_message_s = strtod(frame_setting(frame, row, SERVER_CLIENT_MESSAGE), NULL);
+	const double time_s = run_number(frame, row, "simulated_s");
+	if (run_number(frame, row, "processor_busy") > 0 || !(time_s > 0)) {
+		return 0;
+	}
+	return (message_s * run_number(frame, row, "messages") +
+			   client_message_s * run_number(frame, row, "client_messages")) /
+		time_s;
+}
+
+static bool would_load_servers(const struct judged_run *run)
+{
+	return run_server_load(run->frame, run->row) >= FREE_CPU_SHARE;
 }
 
 /* Their size matters for the growth of the traffic, and wherever links or CPUs are busy. */
@@ -197,7 +222,7 @@ static bool has_sized_certificates(const struct judged_run *run)
 
 static bool has_met_slow_nodes(const struct judged_run *run)
 {
-	return has_condition(run->frame, run->row, COMPUTES_UNEVENLY) ||
+	return has_condition(run->frame, run->row, HAS_STRAGGLERS) ||
 		run_share(run->frame, run->row, run->key, DEED_DISCARDED) > 0;
 }
 
@@ -208,6 +233,7 @@ static const struct {
 	{"aggregator", has_shaped_decisions},
 	{"aggregator.faulty", has_shaped_decisions},
 	{"network.transport", has_lost_messages},
+	{DEFAULT_OF_CPUS, would_load_servers},
 	{"protocol.batch_delay", has_shaped_costs},
 	{"protocol.pre_vote", has_prevented_elections},
 	{"protocol.signatures", has_sized_certificates},
@@ -215,6 +241,7 @@ static const struct {
 	{"protocol.window", has_pipelined},
 	{"scorer", has_judged_reports},
 	{"scorer.threshold", has_judged_reports},
+	{"stop.time", has_stalled},
 	{"workload.client_timeout", has_prolonged_waits}, /* older files store it, but no list of timers */
 	{"workload.density_sd", has_tested_models},
 	{"workload.max_error", has_shown_corruption},
@@ -222,6 +249,11 @@ static const struct {
 	{"workload.tolerance", has_compared_corruption},
 	{"workload.volumetric", has_tested_models},
 };
+
+bool default_is_mostly_idle(const struct frame *frame, size_t row, const char *key)
+{
+	return is_default_timer(frame, row, key) || words_have(DEFAULT_OF_CPUS " stop.time", key);
+}
 
 bool default_has_acted(const struct frame *frame, const struct study_aims *aims, size_t row, const char *key)
 {

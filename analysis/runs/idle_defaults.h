@@ -1,5 +1,5 @@
 /* Decides whether a default has acted in a run, so that the line of defaults can omit the idle ones.
- * docs/reference/default-rules.md states the rules for users. */
+ * docs/reference/default-rules.md summarises the rules for users. */
 #ifndef ANALYSIS_IDLE_DEFAULTS_H
 #define ANALYSIS_IDLE_DEFAULTS_H
 
@@ -18,6 +18,10 @@ double run_share(const struct frame *frame, size_t row, const char *key, const c
 
 /* O(rows log rows). */
 struct study_aims study_aims_of(const struct frame *frame);
+/* The fraction of the busiest validator's time that the run's free messages would take on a server. 0: they are not free. */
+double run_server_load(const struct frame *frame, size_t row);
+/* Is the default idle in so many studies that even a long list names it only if it has acted? */
+bool default_is_mostly_idle(const struct frame *frame, size_t row, const char *key);
 /* A key without a rule acts in every run. */
 bool default_has_acted(const struct frame *frame, const struct study_aims *aims, size_t row, const char *key);
 

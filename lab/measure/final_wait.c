@@ -95,18 +95,5 @@ void final_wait_notes(const struct lab *lab)
 		outside_add_note(lab->environment,
 			NOTE("starved-clients",
 				client < n ? PHRASE("the gateway of validator %u", client) : PHRASE("client %u", client - n)));
-	} else if (lab->ending.stalled && lab->scenario->stop.time_ns == SIM_NEVER) {
-		outside_add_note(lab->environment,
-			NOTE("depends-on-guard", "for `liveness_bound` (30 s if that is off)", "throughput, availability and costs",
-				"Set `stop.time` to compare runs over the same time"));
-	} else if (lab->ending.stalled && lab->scenario->stop.is_default && lab->scenario->stop.arrivals_ns != SIM_NEVER) {
-		outside_add_note(lab->environment,
-			NOTE("depends-on-guard", "until the load would have ended, and at least until the stall is detected",
-				"throughput, availability and costs", "Set `stop.time` to compare runs over the same time"));
-	} else if (lab->ending.stalled) {
-		outside_add_note(lab->environment,
-			NOTE("depends-on-guard", "until `stop.time`", "throughput and availability",
-				"Costs, however, are counted only until the stall is detected, which takes at most "
-				"`liveness_bound`. Compare only runs with the same `stop.time`"));
 	}
 }

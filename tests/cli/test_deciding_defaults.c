@@ -26,16 +26,12 @@ TEST(a_run_accounts_for_its_timers)
 	write_file("s.yaml", waiting);
 	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD show s.h5 --csv | tail -1", 0,
 		"workload.deadline:waited=98 ");
+	expect("cat said", 0, "`workload.deadline` is 2 s for none and pbft (up to 100 % of the latency)");
+	expect("grep '^note' said", 1, NULL);
+	expect("$SYNOD show s.h5 --summary", 0, "`workload.deadline` is 2 s");
+	expect("$SYNOD run s.yaml -q --set protocol=pbft", 0, "is 2 s (98 % of the latency)"); /* 2 s of 2.04 s */
 	expect(
-		"cat said", 0, "note: up to 100 % of the latency was spent waiting for the default `workload.deadline` (2 s).");
-	expect("grep 'effect SCENARIO --defaults' said", 1, NULL);
-	expect("$SYNOD show s.h5 --summary", 0, "the default `workload.deadline` (2 s)");
-	expect("$SYNOD show s.h5 --summary --kpi latency_p99_s", 0, "the default `workload.deadline` (2 s)");
-	expect("$SYNOD show s.h5 --summary --kpi messages_per_item | grep -c '^note.*default'", 1, "0");
-	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0,
-		"note: 98 % of the latency was spent waiting"); /* 2 s of 2.04 s */
-	expect(
-		"$SYNOD run s.yaml -q --set 'sweep={faults.0.from: [0 s, 100 s]}' --set protocol=pbft --set 'claims=[]' --kpi latency_mean_s",
+		"$SYNOD run s.yaml -q --set 'sweep={faults.0.from: [0 s, 100 s]}' --set protocol=pbft --set 'claims=[]' --kpi latency_mean_s --json 2>&1",
 		0, "note: faults.0.from 0 s: 98 % of the latency was spent waiting");
 }
 
@@ -60,8 +56,9 @@ TEST(more_replications_remove_no_note)
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 3, compute: [1 s, 1 s, 1 s, 1 s, 1 s, 9 s, 9 s]}\n"
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}}\n");
-	expect("for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | grep -c '29 % of "
-		   "the honest reports or other contributions were discarded because of the default `workload.quorum` (auto)'",
+	expect(
+		"for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | grep -c 'grace period (29 % of "
+		"the honest contributions were discarded)'",
 		0, "4");
 	expect_named("--kpi accuracy --set 'faults=[{kind: crash, nodes: [5, 6]}]'", ""); /* all of the others count */
 }
@@ -74,6 +71,8 @@ TEST(one_threshold_decides)
 		"workload: {kind: dimweight, quorum: n, arrivals: {kind: regular, rate: 0.1 /s}}\n");
 	expect_named("--kpi mae --set faults.0.from=85s", "workload.deadline");
 	expect("cat said", 0, "note: 20 % of the items were closed");
+	expect("$SYNOD run s.yaml --set faults.0.from=85s", 0,
+		"20 % of the items were closed before all reports had arrived)");
 	expect_named("--kpi mae --set faults.0.from=95s", "");
 }
 
@@ -182,11 +181,12 @@ TEST(shares_that_are_not_measured_name_no_default)
 		"--kpi latency_mean_s --set protocol.retransmit=off", ""); /* although heartbeats expire during the waits */
 }
 
-TEST(requests_without_payload_get_a_caution)
+TEST(requests_without_payload_are_named_on_slow_links)
 {
-	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: requests\nnetwork: {bandwidth: 1 Gbit/s}\n");
-	expect("$SYNOD check s.yaml", 0, "requests have no payload");
-	expect("$SYNOD check s.yaml --set workload.size=0B 2>&1 | grep -c 'no payload'", 1, "0");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: requests\nnetwork: {bandwidth: 1 Gbit/s}\nstop: {items: 5}\n");
+	expect("$SYNOD run s.yaml | grep '^defaults'", 0, "`workload.size` is 0 B");
+	expect("$SYNOD run s.yaml --set workload.size=0B 2>&1 | grep -c 'no payload'", 1, "0");
 }
 
 TEST(the_messages_of_a_timer_are_named)
@@ -205,7 +205,7 @@ TEST(data_from_a_pipe_are_read_once)
 		"validators: 4\nworkload: {kind: readings, data: pipe.csv, quorum: n}\nfaults: [{kind: crash, nodes: [3]}]\n"
 		"sweep: {protocol: [raft, pbft]}\n");
 	expect("mkfifo pipe.csv; timeout 60 sh -c 'cat d.csv >pipe.csv' & timeout 60 $SYNOD run s.yaml -q", 0,
-		"the default `workload.deadline` (2 s)");
+		"`workload.deadline` is 2 s");
 	expect("timeout 60 sh -c 'cat d.csv >pipe.csv' & timeout 60 $SYNOD effect s.yaml --defaults", 2, "from a pipe");
 }
 
@@ -336,9 +336,9 @@ TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 	write_file("s.yaml",
 		"validators: 10\nprotocol: raft\nworkload: {kind: readings, data: {kind: walk, noise: 0.5}}\naggregator: mean\n"
 		"attacks: [{kind: targeted, count: 3, offset: 2}]\nstop: {items: 40}\nscorer: reputation\n");
-	only_first_says("", "--set scorer.threshold=0.3", "accepts most");
-	only_first_says("", "--set scorer=mad --set attacks.0.offset=50", "accepts most");
-	only_first_says("", "--set scorer=z-score", "accepts most");
+	only_first_says("--json", "--json --set scorer.threshold=0.3", "accepts most");
+	only_first_says("--json", "--json --set scorer=mad --set attacks.0.offset=50", "accepts most");
+	only_first_says("--json", "--json --set scorer=z-score", "accepts most");
 	write_file("s.yaml",
 		"validators: 4\nworkload: requests\nstop: {items: 20}\nfaults: [{kind: loss, probability: 0.1}]\n"
 		"sweep: {protocol: [raft, pbft]}\n");
@@ -388,7 +388,7 @@ TEST(no_run_is_repeated_for_a_note)
 	write_file("rule.sh", "echo started >>starts\nwhile read -r line; do echo '{\"result\": 1}'; done\n");
 	expect("$SYNOD run s.yaml -q --allow-external --set replications=1 --set protocol=none "
 		   "--set 'aggregator={kind: external, command: sh rule.sh}' 2>&1",
-		0, "the default `workload.deadline` (2 s)");
+		0, "`workload.deadline` is 2 s");
 	expect("wc -l <starts", 0, "1");
 }
 

@@ -40,11 +40,11 @@ TEST(variants_take_one_place_and_priority_decides_what_is_dropped)
 
 TEST(each_variant_names_its_own_points)
 {
-	write_file("stall.yaml",
-		"validators: 3\nprotocol: raft\nworkload: requests\nstop: {items: 500}\nliveness_bound: 2 s\n"
-		"faults: [{kind: crash, nodes: [0, 1]}]\nsweep: {stop.time: [never, 5 s]}\n");
-	expect("$SYNOD run stall.yaml -q | grep 'the outage continues'", 0,
-		"Also, stop.time 5 s: the run stalled, and synod assumes that the outage continues until `stop.time`");
+	write_file("two.yaml",
+		"validators: 7\nprotocol: raft\nworkload: readings\nstop: {items: 20}\nattacks: [{kind: random, nodes: [0, 1]}]\n"
+		"zip: {workload.quorum: [3, auto], faults: [[], [{kind: crash, nodes: [4, 5, 6]}]]}\n"
+		"network: {latency: {kind: lognormal, median: 9 ms, sigma: 0.5}}\n");
+	expect("$SYNOD run two.yaml -q | grep 'outside the range'", 0, "Also, workload.quorum auto: crashes are the cause");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);

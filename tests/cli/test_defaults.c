@@ -115,7 +115,7 @@ TEST(a_deadline_that_cuts_off_sealed_reports_is_named)
 
 TEST(a_default_deadline_that_discards_honest_reports_is_named)
 {
-	static const char note[] = "default `workload.deadline`";
+	static const char note[] = "`workload.deadline` is";
 	write_file("s.yaml", "validators: 7\nprotocol: raft\nstop: {items: 50}\nworkload: {kind: dimweight, quorum: n}\n");
 	expect_note("", note, false);
 	expect_note("--set network.loss=0.3", note, true);
@@ -308,7 +308,7 @@ TEST(faulty_follows_the_attackers)
 		"attacks: [{kind: targeted, count: 4, offset: 10}]\n");
 	expect_mean("mae", "", 2 * 10 / 5., 1e-9);
 	expect_note("", "faulty: attackers", true);
-	expect_note("--set attacks.0.count=5", "but at least half do", true);
+	expect_note("--set attacks.0.count=5", "more attackers than this", true);
 	expect_note("--set attacks.0.count=2", "faulty: attackers", false);
 	expect_mean("mae", "--set aggregator.faulty=attackers", 0, 1e-9);
 	expect(

@@ -53,7 +53,7 @@ TEST(the_timers_of_all_protocols_are_named_in_one_place)
 		"validators: 5\nworkload: requests\nstop: {items: 400}\nfaults: [{kind: crash, nodes: leader, from: 1 s}]\n"
 		"sweep: {protocol: [raft, pbft, jolteon]}\n");
 	expect("COLUMNS=999 $SYNOD run t.yaml -o t.h5 --force >said && grep '^defaults' said", 0,
-		"`protocol.election_timeout` is [1 s, 2 s] for raft; `protocol.view_timeout` is 1 s for pbft, 1 s for jolteon (");
+		"`protocol.election_timeout` is [1 s, 2 s] for raft; `protocol.view_timeout` is 1 s for pbft and jolteon (up to ");
 	expect("cat said", 0, "`workload.client_timeout` is 500 ms for raft and pbft");
 	expect("grep '^note.*the default' said", 1, NULL);
 	expect("$SYNOD show t.h5 --latex", 0, "is 1 s for pbft");
@@ -64,10 +64,11 @@ TEST(the_timers_of_all_protocols_are_named_in_one_place)
 }
 
 /* Nothing fails, but a batch that is not full waits far longer than the messages take. */
-TEST(a_timer_that_dominates_an_undisturbed_run_gets_a_note)
+TEST(a_timer_that_dominates_an_undisturbed_run_is_named_with_its_share)
 {
 	write_file("t.yaml", OPEN_LOAD "protocol: raft\nstop: {items: 40}\nmempool: batches\nnetwork: {latency: 1 ms}\n");
-	expect("$SYNOD run t.yaml", 0, "of the latency was spent waiting for the default `mempool.");
+	expect("$SYNOD run t.yaml >said && ! grep '^note' said && grep '`mempool\\.[a-z]*` is [^;]*% of the latency' said",
+		0, NULL);
 }
 
 /* A heartbeat three times a second causes more messages than one request in two seconds. */
@@ -245,7 +246,8 @@ TEST(the_line_names_the_transport_if_protocols_repair_losses)
 	write_file("t.yaml",
 		"validators: 7\nworkload: requests\nstop: {items: 30}\nnetwork: {loss: 0.03}\n"
 		"sweep: {protocol: [raft, tendermint]}\n");
-	expect("$SYNOD run t.yaml", 0, "`network.transport` is unset");
+	expect("$SYNOD run t.yaml", 0,
+		"`network.transport` is unset, so no TCP repairs the losses (for tendermint, synod adds");
 	expect("$SYNOD run t.yaml --set network.transport=tcp | grep 'is unset'", 1, NULL);
 	expect("$SYNOD run t.yaml --set network.loss=0 | grep 'is unset'", 1, NULL);
 }
@@ -274,4 +276,54 @@ TEST(the_line_names_the_aggregator_if_the_sweep_changes_the_loss)
 		"validators: 4\nprotocol: raft\nworkload: {kind: fltrain, evaluate_every: 100}\n"
 		"sweep: {workload.rounds: [60, 100]}\n");
 	expect("$SYNOD run t.yaml", 0, "`aggregator` is median");
+}
+
+/* Of four validators, three get the same proposal, and decide while the fourth waits. Of seven, too few get it. */
+TEST(a_timer_of_a_round_is_named_only_if_a_round_has_failed)
+{
+	write_file(
+		"t.yaml", OPEN_LOAD "protocol: tendermint\nstop: {items: 40}\nattacks: [{kind: equivocate, nodes: [0]}]\n");
+	expect(
+		"$SYNOD run t.yaml -o t.h5 --force >said; $SYNOD show t.h5 --csv | grep -c 'timeout_prevote:waited=[1-9][0-9]'",
+		0, "1");
+	expect("grep timeout_prevote said", 1, NULL);
+	expect("$SYNOD run t.yaml --set validators=7", 0, "timeout_prevote");
+}
+
+/* The only node of the store is down in about one of a hundred periods of 10 s. */
+TEST(the_store_is_blamed_for_its_outages_but_not_for_its_bandwidth)
+{
+	write_file("t.yaml",
+		"validators: 3\nprotocol: raft\nreplications: 8\n"
+		"workload: {kind: fltrain, rounds: 5, compute: 11 s, store: {nodes: 1, copies: 1}}\n");
+	expect("$SYNOD run t.yaml", 0, "`workload.store.availability` is 0.99");
+	expect("$SYNOD run t.yaml --set workload.store.availability=1 | grep store.availability", 1, NULL);
+	expect("for form in '' --json; do $SYNOD run t.yaml $form --set replications=1 --set workload.compute=1ms "
+		   "--set 'workload.store.bandwidth=1 Mbit/s' 2>&1; done | grep '`workload.store.availability'",
+		1, NULL);
+}
+
+TEST(the_end_of_a_run_is_named_if_it_decides_the_length_of_a_stall)
+{
+	write_file("t.yaml", OPEN_LOAD "protocol: pbft\nfaults: [{kind: crash, nodes: [2, 3], from: 1 s}]\n");
+	expect("$SYNOD run t.yaml 2>&1 | grep '^defaults'", 0, "`stop.time` is unset");
+	expect("$SYNOD run t.yaml --set stop.time=40s 2>&1 | grep stop.time", 1, NULL);
+	expect("$SYNOD run t.yaml --long --set 'faults=[]' --set stop.items=5 | grep 'stop.time\\|node.like'", 1, NULL);
+}
+
+TEST(the_grace_period_is_named_if_reports_may_be_late)
+{
+	write_file("t.yaml", "validators: 4\nprotocol: raft\nworkload: vector\nstop: {items: 5}\n");
+	expect("$SYNOD run t.yaml --long | grep workload.quorum", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'faults=[{kind: slow-link, from_nodes: [3], delay: 9 ms}]'", 0,
+		"`workload.quorum` is auto, so an item waits");
+}
+
+TEST(a_weak_attack_on_a_training_is_called_weak_without_a_note)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: sign-flip, count: 1}]\n");
+	expect("$SYNOD run t.yaml >said 2>&1 && ! grep note: said && cat said", 0, "is 1 (on similar data, a minority");
+	expect("$SYNOD run t.yaml --set attacks.0.count=2 | grep minority", 1, NULL);
+	expect("$SYNOD run t.yaml --set attacks.0.kind=gradient", 0, "is 0.1 (this barely changes the samples");
 }

@@ -215,10 +215,6 @@ TEST(parts_that_mislead_in_training)
 		"100", "multiplying gradients by 3 ");
 	only_first_is_noted("validators: 4\nworkload: fltrain\nattacks: [{kind: inflation, count: 1, share: @}]", "0.2",
 		"-2", "multiplying gradients by 1.2 ");
-	only_first_is_noted("validators: 4\nworkload: @\nattacks: [{kind: gradient, count: 1, norm: l2}]", "fltrain",
-		"dimweight", "for a harmful attack, set `epsilon: 1`");
-	only_first_is_noted("validators: 4\nworkload: fltrain\nattacks: [{kind: sign-flip, @}]", "count: 1",
-		"count: 1, factor: 1", "with its default `factor: 1`");
 	only_first_is_noted("validators: 4\nworkload: fltrain\nmonitor: @", "page-hinkley", "adwin",
 		"monitor: `page-hinkley` also accuses honest nodes in training");
 }

@@ -8,6 +8,8 @@
 /* The fractions of the latency that was spent waiting for a timer, and of the messages that it has triggered. */
 struct timer_shares {
 	double waited, sent;
+	double
+		omitted; /* of the items that lost a report to a deadline, or of the contributions that a limit has discarded */
 };
 
 /* Is the key one of the timers that the line of defaults names wherever they have acted? */
@@ -16,7 +18,7 @@ bool is_default_timer(const struct frame *frame, size_t row, const char *key);
 bool has_condition(const struct frame *frame, size_t row, const char *condition);
 /* The main key of the timer with which the protocol waits for a leader. "": there is none. */
 const char *leader_timer_key(const struct frame *frame, size_t row);
-/* Does the key set the leader's timer, which has only expired during waits with other causes? */
+/* Does the key set a timer that has only expired during waits with other causes? */
 bool timer_is_excused(const struct frame *frame, size_t row, const char *key);
 /* Has a disturbed run an outage or a latency about as long as the leader's timeout, and not by chance? */
 bool is_near_leader_timeout(const struct frame *frame, size_t row);

@@ -9,6 +9,7 @@
 /* The groups of the settings GROUP.KEY. */
 #define DEFAULT_VALUES "summary.default"
 #define DEFAULT_OWNERS "summary.default_of"
+#define DEFAULT_REMARKS "summary.default_remark" /* what a reader must know about the default at this point */
 
 /* The keys among these defaults that set timers, separated by blanks. */
 #define DEFAULT_TIMERS "summary.timers"
@@ -23,8 +24,19 @@
 #define MAY_LOSE_QUORUM "may-lose-quorum"
 #define AIMS_AT_TIMEOUT "aims-at-timeout" /* an attack derives its delay from the leader's timeout */
 #define HAS_GRAPH "graph"
-#define COMPUTES_UNEVENLY "uneven-compute"
+#define HAS_STRAGGLERS "stragglers"     /* some reports or gradients are much later than the others */
+#define HAS_SLOW_STORE "slow-store"     /* the blob store of a training delays transfers even while it is available */
 #define HAS_UNEQUAL_DATA "unequal-data" /* the nodes of a training do not get random shards of one size */
+
+/* If messages take no CPU time by default, these settings have what they would cost on a server (lab/server_costs.h). */
+#define DEFAULT_OF_CPUS "node.like"
+#define SERVER_MESSAGE "summary.server_message_s"
+#define SERVER_CLIENT_MESSAGE "summary.server_client_message_s"
+/* If messages would take this fraction of the busiest validator's time, their queues would begin to matter. A chosen number. */
+#define FREE_CPU_SHARE 0.25
+
+/* The outages of a training's blob store are treated as a timer. */
+#define DEFAULT_OF_STORE "workload.store.availability"
 
 /* This key stands for the `count` of any attack that states it as `f`. Its owner is the protocol. */
 #define DEFAULT_COUNT_OF_F "count"
@@ -39,6 +51,11 @@ static inline void stored_default_put(struct point_settings *settings, size_t po
 {
 	settings_put(settings, point, PHRASE(DEFAULT_VALUES ".%s", stored.key), stored.value);
 	settings_put(settings, point, PHRASE(DEFAULT_OWNERS ".%s", stored.key), stored.owner == NULL ? "" : stored.owner);
+}
+
+static inline void stored_remark_put(struct point_settings *settings, size_t point, const char *key, const char *remark)
+{
+	settings_put(settings, point, PHRASE(DEFAULT_REMARKS ".%s", key), remark);
 }
 
 #endif
