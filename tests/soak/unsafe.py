@@ -25,6 +25,7 @@ CHANGES = {
              7: "votes count whatever their digest", 8: "there is no commit phase",
              13: "view changes omit null requests",
              14: "the certificate with fewer signers that were once silent for 16 instances wins",
+             19: "a replica that prepares a batch again keeps its old certificate",
              0: "nothing has changed"},
     "raft": {9: "a restart forgets the vote", 10: "a priority overrides the check of logs",
              11: "old terms are committed by counting", 12: "the leader answers reads locally",
