@@ -21,16 +21,17 @@ struct diagnostic {
 	char *text, *note;
 	const char *code; /* for programs, like `key`; NULL: none */
 	char *key;
+	char *rule;     /* see diagnostics_wrong_value; NULL: none */
 	char *shown;    /* the source line, or NULL */
 	uint32_t caret; /* the number of characters before the caret in `shown` */
-	char **others;  /* the texts of errors that differ only in the wrong value */
+	char **others;  /* the texts of further errors with the same rule */
 	size_t n_others;
 };
 
 struct diagnostics {
 	struct diagnostic all[2 * DIAGNOSTICS_MAX];
 	size_t n, n_errors;
-	size_t n_similar; /* errors left out, since only the wrong value differs */
+	size_t n_similar; /* errors left out, since an earlier one has the same rule */
 	struct diagnostic *last;
 };
 
@@ -61,6 +62,7 @@ static void free_one(struct diagnostic *d)
 	free(d->text);
 	free(d->note);
 	free(d->key);
+	free(d->rule);
 	free(d->shown);
 	for (size_t i = 0; i < d->n_others; i++) {
 		free(d->others[i]);
@@ -158,13 +160,6 @@ static bool has_room(const struct diagnostics *diagnostics, bool is_warning)
 	return is_warning ? diagnostics->n - diagnostics->n_errors < DIAGNOSTICS_MAX : !diagnostics_full(diagnostics);
 }
 
-/* Texts that differ only in the wrong value are equal, since a swept key can have thousands. */
-static bool same_text(const char *a, const char *b)
-{
-	const char *got = strstr(a, ", got ");
-	return got ? !strncmp(a, b, (size_t)(got - a) + strlen(", got ")) : !strcmp(a, b);
-}
-
 static void count_other(struct diagnostics *diagnostics, struct diagnostic *d, const char *text)
 {
 	bool known = !strcmp(d->text, text);
@@ -178,20 +173,13 @@ static void count_other(struct diagnostics *diagnostics, struct diagnostic *d, c
 	diagnostics->n_similar += !known && !d->is_warning;
 }
 
-/* Is the message about the value of a key that it names first: "validators must be ..., got 4.5"? The values of a swept key
- * have different places. */
-static bool names_key(const struct diagnostic *one)
-{
-	return !one->is_warning && !strncmp(one->text + strcspn(one->text, " "), " must be ", 9) &&
-		strstr(one->text, ", got ");
-}
-
 static bool is_there(struct diagnostics *diagnostics, const struct diagnostic *one)
 {
 	for (size_t i = 0; i < diagnostics->n; i++) {
 		struct diagnostic *d = &diagnostics->all[i];
 		bool same_place = d->line == one->line && d->column == one->column;
-		if ((same_place || names_key(one)) && same_text(d->text, one->text) && !strcmp(d->source, one->source)) {
+		bool same_rule = d->rule && one->rule && !strcmp(d->rule, one->rule) && d->is_warning == one->is_warning;
+		if ((same_rule || (same_place && !strcmp(d->text, one->text))) && !strcmp(d->source, one->source)) {
 			count_other(diagnostics, d, one->text);
 			return true;
 		}
@@ -213,7 +201,7 @@ static void put(struct diagnostics *diagnostics, struct diagnostic *one)
 	diagnostics->n_errors += !one->is_warning;
 }
 
-static void add(struct diagnostics *diagnostics, struct place place, bool is_warning, char *text)
+static void add(struct diagnostics *diagnostics, struct place place, bool is_warning, const char *rule, char *text)
 {
 	const char *source = place.source ? place.source->name : "scenario";
 	struct diagnostic one = {
@@ -224,6 +212,7 @@ static void add(struct diagnostics *diagnostics, struct place place, bool is_war
 		.line = place.line,
 		.column = place.column,
 		.text = text,
+		.rule = rule ? memory_copy_text(rule) : NULL,
 	};
 	put(diagnostics, &one);
 	struct diagnostic *d = diagnostics->last;
@@ -236,7 +225,16 @@ void diagnostics_error(struct diagnostics *diagnostics, struct place place, cons
 {
 	va_list arguments;
 	va_start(arguments, format);
-	add(diagnostics, place, false, format_text(format, arguments));
+	add(diagnostics, place, false, NULL, format_text(format, arguments));
+	va_end(arguments);
+}
+
+void diagnostics_wrong_value(
+	struct diagnostics *diagnostics, struct place place, const char *rule, const char *format, ...)
+{
+	va_list arguments;
+	va_start(arguments, format);
+	add(diagnostics, place, false, rule, format_text(format, arguments));
 	va_end(arguments);
 }
 
@@ -244,7 +242,7 @@ void diagnostics_warning(struct diagnostics *diagnostics, struct place place, co
 {
 	va_list arguments;
 	va_start(arguments, format);
-	add(diagnostics, place, true, format_text(format, arguments));
+	add(diagnostics, place, true, NULL, format_text(format, arguments));
 	va_end(arguments);
 }
 
@@ -311,7 +309,7 @@ void diagnostics_code(struct diagnostics *diagnostics, const char *code, const c
 
 void diagnostics_add(struct diagnostics *diagnostics, const char *source, const char *code, const char *text)
 {
-	add(diagnostics, (struct place){&(struct source){.name = source}}, false, memory_copy_text(text));
+	add(diagnostics, (struct place){&(struct source){.name = source}}, false, NULL, memory_copy_text(text));
 	diagnostics_code(diagnostics, code, NULL);
 }
 

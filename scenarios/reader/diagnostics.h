@@ -33,6 +33,10 @@ size_t place_advance(struct place *place, const char *text, size_t n);
 /* Adds an error, unless the same text exists for the same position. */
 void diagnostics_error(struct diagnostics *diagnostics, struct place place, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+/* Adds an error about a value that breaks a rule. `rule` is any text that identifies the key and its requirement. Further
+ * errors with the same rule are only counted, since a swept key can have thousands of wrong values. NULL: no rule. */
+void diagnostics_wrong_value(struct diagnostics *diagnostics, struct place place, const char *rule, const char *format,
+	...) __attribute__((format(printf, 4, 5)));
 /* Adds a note to the latest error, or does nothing if that error was a repetition. */
 void diagnostics_note(struct diagnostics *diagnostics, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Tells programs the kind of the latest error, which is a literal, and the dotted path of its key. */

@@ -219,8 +219,8 @@ static bool finish_mix(struct reader *reader, const struct tree *root, const str
 	}
 	if (mix->count != PARAM_AUTO_VALUE) {
 		return mix->count <= n ||
-			refuse_at(reader, root, "node.like.count", "node.like.count must be at most the %u validators, got %lld", n,
-				(long long)mix->count);
+			refuse_value_at(reader, root, "node.like.count",
+				"node.like.count must be at most the %u validators, got %lld", n, (long long)mix->count);
 	}
 	mix->count = scenario_n_voters(scenario);
 	return (scenario->n_voters > 0 && scenario->membership.plugin == NULL) ||

@@ -2,6 +2,7 @@
 #include "normalise_spelling.h"
 #include "sweep.h"
 
+#include "base/note_list.h"
 #include "base/param_kind.h"
 
 #include <ctype.h>
@@ -123,7 +124,8 @@ bool refuse_value(
 {
 	char takes[400];
 	describe(param, takes, sizeof(takes));
-	diagnostics_error(reader->diagnostics, value->place, "%s must be %s, got %s", path_text(path).text, takes,
+	diagnostics_wrong_value(reader->diagnostics, value->place, PHRASE("%s %s", path_text(path).text, takes),
+		"%s must be %s, got %s", path_text(path).text, takes,
 		value->kind == TREE_SCALAR     ? *value->text ? excerpt(value->text).text : "an empty text"
 			: value->kind != TREE_LIST ? "a map"
 			: value->n == 0            ? "an empty list"
@@ -133,20 +135,36 @@ bool refuse_value(
 	return false;
 }
 
-bool refuse_at(struct reader *reader, const struct tree *root, const char *path, const char *format, ...)
+static struct place place_of_path(const struct tree *root, const char *path)
 {
-	char text[600], above[200];
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	char above[200];
 	snprintf(above, sizeof(above), "%s", path);
 	const struct tree *value = tree_at(root, above);
 	for (char *dot = NULL; !value && (dot = strrchr(above, '.')); value = tree_at(root, above)) {
 		*dot = '\0';
 	}
-	diagnostics_error(
-		reader->diagnostics, value ? value->place : (struct place){root->place.source, PLACE_WHOLE, 0}, "%s", text);
+	return value ? value->place : (struct place){root->place.source, PLACE_WHOLE, 0};
+}
+
+bool refuse_at(struct reader *reader, const struct tree *root, const char *path, const char *format, ...)
+{
+	char text[600];
+	va_list arguments;
+	va_start(arguments, format);
+	vsnprintf(text, sizeof(text), format, arguments);
+	va_end(arguments);
+	diagnostics_error(reader->diagnostics, place_of_path(root, path), "%s", text);
+	return false;
+}
+
+bool refuse_value_at(struct reader *reader, const struct tree *root, const char *path, const char *format, ...)
+{
+	char text[600];
+	va_list arguments;
+	va_start(arguments, format);
+	vsnprintf(text, sizeof(text), format, arguments);
+	va_end(arguments);
+	diagnostics_wrong_value(reader->diagnostics, place_of_path(root, path), PHRASE("%s %s", path, format), "%s", text);
 	return false;
 }
 
@@ -185,8 +203,8 @@ bool refuse_word(struct reader *reader, struct place place, const char *word, co
 static void refuse_no_unit(
 	struct reader *reader, const struct tree *value, const struct param_kind_info *info, const struct key_path *path)
 {
-	diagnostics_error(reader->diagnostics, value->place, "%s is %s and needs a unit, got %s", path_text(path).text,
-		info->noun, excerpt(value->text).text);
+	diagnostics_wrong_value(reader->diagnostics, value->place, PHRASE("%s unit", path_text(path).text),
+		"%s is %s and needs a unit, got %s", path_text(path).text, info->noun, excerpt(value->text).text);
 	int n = (int)strcspn(value->text, " ");
 	const char *const *units = info->common_units;
 	if (*value->text == '-') {

@@ -152,6 +152,14 @@ TEST(a_decimal_comma_in_a_swept_attack_is_named)
 	expect("$SYNOD check comma.yaml", 1, "`0,1` has a decimal comma");
 }
 
+TEST(a_plugin_refuses_the_values_of_a_swept_key_in_one_error)
+{
+	write_file("degree.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: requests\nnetwork: {topology: random-regular}\n"
+		"sweep: {network.topology.degree: [4, 6, 8]}\n");
+	expect("$SYNOD check degree.yaml", 1, "must be below the number of validators, 4, got 4 (and 2 more such values)");
+}
+
 ALL_TESTS_WITH(prepare, NULL);
 
 /* Validator 0 has more stake than the attacker, but gives it twice its own weight. */
