@@ -488,7 +488,7 @@ static void on_event(void *context, const struct trace_event *event)
 	case TRACE_TIMER:
 		if (strcmp(event->text, trace_client_timeout) == 0) {
 			trace->lives[event->node].expired_ns = event->at_ns;
-		} else if (strstr(event->text, "timeout") != NULL) {
+		} else if (trace_is_timeout(event)) {
 			add_mark(trace, event, SPACE_TIME_TIMEOUT);
 		}
 		break;

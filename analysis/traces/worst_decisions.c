@@ -1,6 +1,7 @@
 /* A text costs much more than a comparison, so it is written only for a decision that enters the list. */
 #include "worst_decisions.h"
 
+#include "base/memory.h"
 #include "lab/page_parts.h"
 #include "workloads/items.h"
 
@@ -22,16 +23,18 @@ bool worst_decisions_are_listed(const struct scenario *scenario)
 }
 
 /* Leaves out the last rows of the table, if so many senders have reported that the text alone would exceed the limit. */
-static void shorten(char *text)
+static void shorten(struct value_story *story)
 {
-	static const char mark[] = "\n(`synod why` lists the other senders.)";
-	if (strlen(text) <= TEXTS_BYTES) {
+	static const char mark[] = "\n(`synod why` lists the other senders.)\n";
+	if (story->table_until <= TEXTS_BYTES) {
 		return;
 	}
-	const char *table = strstr(text, "\n\n") + 2, *after_table = strstr(table, "\n\n");
-	char *cut = strchr(text + TEXTS_BYTES, '\n');
-	if (cut + sizeof(mark) < after_table) {
-		memmove(stpcpy(cut, mark), after_table, strlen(after_table) + 1);
+	char *cut = strchr(story->text + TEXTS_BYTES, '\n');
+	const char *sentences = story->text + story->table_until;
+	if (cut + sizeof(mark) < sentences) {
+		char *end = stpcpy(cut, mark);
+		memmove(end, sentences, strlen(sentences) + 1);
+		story->table_until = (size_t)(end - story->text);
 	}
 }
 
@@ -58,7 +61,7 @@ void worst_decisions_hear(void *context, const struct told_decision *told)
 	if (story.text == NULL) {
 		return;
 	}
-	shorten(story.text);
+	shorten(&story);
 	free(last->text);
 	decisions->n += decisions->n < room;
 	struct timed_story *place = &decisions->worst[decisions->n - 1];
@@ -82,8 +85,11 @@ void worst_decisions_print(const struct worst_decisions *decisions, struct json 
 		json_whole(json, NULL, story->item);
 		json_whole(json, NULL, decisions->worst[i].at_ns);
 		json_whole(json, NULL, story->rank.is_corrupted);
-		json_text(json, NULL, story->text);
+		char *table = must(strndup(story->text + story->table_from, story->table_until - story->table_from));
+		json_text(json, NULL, table);
+		free(table);
 		json_whole(json, NULL, story->rank.error == NO_VALUE);
+		json_text(json, NULL, story->text + story->table_until);
 		json_end(json, ']');
 	}
 	json_end(json, ']');

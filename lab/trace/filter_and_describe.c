@@ -193,6 +193,11 @@ const char *trace_timer_name(const struct protocol *protocol, unsigned timer)
 	return name == NULL ? "timer" : name;
 }
 
+bool trace_is_timeout(const struct trace_event *event)
+{
+	return event->what == TRACE_TIMER && strstr(event->text, "timeout") != NULL;
+}
+
 const char *trace_protocol_name(const struct scenario *scenario)
 {
 	return part_shown_name(&scenario->protocol);
@@ -353,6 +358,29 @@ bool trace_concerns(const struct trace_run *run, const struct message *message, 
 		}
 	}
 	return false;
+}
+
+transaction_id trace_transaction_of(const struct trace_run *run, const struct trace_event *event)
+{
+	if (event->what == TRACE_SUBMITTED) {
+		return event->transaction;
+	}
+	if (event->what == TRACE_VIOLATED && event->of_clients) {
+		return (transaction_id)event->instance;
+	}
+	const struct message *message = event->message;
+	if (message == NULL) {
+		return TRANSACTION_NONE;
+	}
+	const bool is_of_mempool = run->has_mempool && mempool_has_kind(message->kind);
+	const bool has_requests = is_of_mempool ? message->kind == MEMPOOL_SUBMISSION || message->body != NULL
+											: message->kind < MESSAGE_GOSSIP;
+	if (!has_requests) {
+		return TRANSACTION_NONE;
+	}
+	transaction_id one;
+	const struct request_list requests = requests_in(run->lab, message, &one);
+	return requests.n > 0 ? requests.ids[0] : TRANSACTION_NONE;
 }
 
 void trace_describe(const struct trace_run *run, const struct message *message, char *out, size_t size)

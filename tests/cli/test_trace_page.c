@@ -114,6 +114,16 @@ TEST(repeated_requests_are_no_timeouts_of_the_protocol)
 		"result: 0 wrong timeouts, and some repeated requests<");
 }
 
+/* The only client submits the second item once the first is accepted. */
+TEST(the_events_of_a_request_lead_to_its_item)
+{
+	write_file(
+		"i.yaml", "validators: 4\nprotocol: pbft\nnetwork: {latency: 5 ms}\nworkload: requests\nstop: {items: 2}\n");
+	expect_display("i.yaml",
+		"[...new Set(events.filter(item_of).map(it => (run.kinds[it.kind] ?? it.what) + item_of(it)[0]))]",
+		"result: submitted0,request0,reply0,accepted0,submitted1,request1,reply1,accepted1<");
+}
+
 /* Jolteon changes its view with each block. The text has the view of each validator at each of its events. */
 TEST(a_view_is_right_or_unknown)
 {
@@ -192,7 +202,7 @@ TEST(the_texts_of_many_senders_are_cut)
 		"validators: 4\nprotocol: central\nstop: {items: 2}\naggregator: mean\nattacks: [{kind: sign-flip, count: 1}]\n"
 		"workload: {kind: fltrain, data: synthetic, features: 2, classes: 2, rows: 8000, population: 4000, cohort: 4000}\n");
 	expect("$SYNOD trace c.yaml --kind verdict -o c.html && test $(wc -c <c.html) -lt 250000 && cat c.html", 0,
-		"(`synod why` lists the other senders.)\\u000a\\u000aEach update");
+		"(`synod why` lists the other senders.)\\u000a\",0,\"\\u000aEach update");
 }
 
 /* `pages` is a colour scheme, followed by pairs of a page and a call of trace_controls.js. */

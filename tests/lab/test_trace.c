@@ -33,7 +33,7 @@ TEST(pbft_tells_its_normal_case)
 		"     40.000000  v3        0  committed  instance 1, view 0: 1 transaction, digest 48b2\n"
 		"     40.000000  v3        0  send       reply to c0: transaction 0, view 0, result 1\n"
 		"     50.000000  c0        -  accepted   item 0\n"
-		"     50.000000  -         -  verdict    completed: all 1 items accepted\n");
+		"     50.000000  -         -  verdict    completed: the only item was accepted\n");
 	free(text);
 }
 
@@ -402,7 +402,7 @@ TEST(pre_votes_are_no_votes)
 		", {kind: step, at: 100 ms, node: 1, action: campaign, force: on}");
 	text = text_of(scenario, &everything);
 	assert_says(text, "step -> candidate");
-	assert_says(text, "completed: all 1 items accepted");
+	assert_says(text, "completed: the only item was accepted");
 	free(text);
 }
 

@@ -21,7 +21,6 @@
 #define MARKER_STEP "step: " /* precedes the action of the fault `step` */
 
 /* In the reason of a verdict. */
-#define MARKER_ALL_ITEMS "all %llu items"
 #define MARKER_MACHINE_LIMIT \
 	"the limit on this machine" /* the machine's memory has ended the run, and not its scenario */
 

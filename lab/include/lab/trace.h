@@ -142,6 +142,11 @@ char *trace_conflict_headline(const struct trace_run *run, const struct trace_ev
 /* The name of every client's timer. */
 extern const char trace_client_timeout[];
 const char *trace_timer_name(const struct protocol *protocol, unsigned timer);
+/* Is the event the expiry of a timer whose name says that it is a timeout? Diagrams mark these, and no other timers. */
+bool trace_is_timeout(const struct trace_event *event);
+/* The transaction that an event is about, or the first of a mempool's batch. TRANSACTION_NONE: there is none, as in the
+ * messages of a protocol. Only a running run can be asked. */
+transaction_id trace_transaction_of(const struct trace_run *run, const struct trace_event *event);
 /* "request", "prepare": the kind of a message under this protocol. */
 const char *trace_message_name(const struct protocol *protocol, unsigned kind);
 /* The same, or the message's own name if it describes itself. */
