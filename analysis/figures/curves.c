@@ -458,7 +458,7 @@ void curves_caption(struct curves *curves, const char *start, const char *interv
 		curves_caption_add(curves, "%s %s, and %s are %s.", start, replications_text(curves->replications, count),
 			curves->spread == SPREAD_BARS ? bars : "bands", interval != NULL ? interval : own);
 	}
-	curves_caption_add(curves, "%s", curves->skips_counts ? SKIPPED_COUNTS : "");
+	curves_caption_add(curves, "%s", curves->skips_counts ? " " SKIPPED_COUNTS : "");
 	theories_describe(&curves->theories, curves->caption, sizeof(curves->caption));
 	layout_describe(&curves->layout, curves->caption, sizeof(curves->caption));
 	if (curves->omits_settings) {

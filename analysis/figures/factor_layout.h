@@ -101,7 +101,7 @@ void key_prose(char out[LABEL_MAX], const struct factor *factor);
 bool factor_counts_nodes(const struct factor *factor);
 /* A share of runs, such as `unsafe`, jumps at a bound. Its line must not cross a number of attackers that was not run. */
 bool skips_a_count(const struct shown_kpi *kpi, double a, double b);
-#define SKIPPED_COUNTS " For run fractions, lines break at untested attacker counts."
+#define SKIPPED_COUNTS "For run fractions, lines break at untested attacker counts."
 
 /* "16,000/s". */
 const char *rate_words(double per_s, char out[LABEL_MAX]);
@@ -120,8 +120,9 @@ void layout_describe(const struct layout *layout, char *out, size_t size);
 
 /* Appends the facts, the marks and the main caveat, and tells the further ones. `intervals`: the figure draws some. */
 void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size);
-/* Appends the facts that no caption may lack: rounded shares of attackers, parts that never began, and inexact worst cases. */
-void layout_describe_facts(const struct layout *layout, char *out, size_t size);
+/* Appends what layout_describe says about `described`, and the facts that no caption may lack. A line break precedes each
+ * statement, so that a caption of several panels can tell which statements they share. */
+void layout_list_statements(const struct layout *layout, const struct layout *described, char *out, size_t size);
 
 struct marks {
 	bool has_unsafe, omits; /* the latter: an interval is not drawn */

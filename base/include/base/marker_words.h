@@ -56,6 +56,5 @@
 #define MARKER_SHARE "(share)"
 #define MARKER_AFFECTED " affected node"
 #define MARKER_ATTACK_FROM "attack from"
-#define MARKER_FOR_KPI " For " /* begins the caveats about one of several KPIs */
 
 #endif
