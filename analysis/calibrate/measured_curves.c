@@ -59,10 +59,9 @@ static void describe_marks(const struct measured_curves *figure, size_t n_curves
 static void draw_curve(struct plot *plot, const struct measured_curves *figure, size_t curve, size_t kpi,
 	const struct quantity *y, double x_scale)
 {
-	char comment[400];
-	snprintf(comment, sizeof(comment), "%s: %.100s: x, simulated, measured, fitted, predicted", y->name,
-		figure->names[curve]);
-	const size_t block = plot_block(plot, comment), style = plot_style(curve);
+	const size_t block = PLOT_BLOCK(
+					 plot, y->name, figure->names[curve], "x", "simulated", "measured", "fitted", "predicted"),
+				 style = plot_style(curve);
 	for (const struct curve_point *point = figure->points; point < figure->points + figure->n_points; point++) {
 		if (point->curve == curve) {
 			fprintf(plot->data, "%.10g %.10g %.10g %d %d\n", point->x * x_scale, fabs(point->simulated[kpi] * y->scale),

@@ -3,6 +3,8 @@
 #include "text_width.h"
 #include "user_axes.h"
 
+#include "base/note_list.h"
+
 #include <math.h>
 #include <string.h>
 
@@ -204,9 +206,9 @@ static const char *number_prefix(const struct bars *bars)
 static const char *last_column(const struct bars *bars)
 {
 	if (strcmp(mark_of(bars), ROUGH_MARK) == 0) {
-		return ", rough";
+		return "rough";
 	}
-	return mark_of(bars)[0] != '\0' ? ", at least" : "";
+	return mark_of(bars)[0] != '\0' ? "at least" : NULL;
 }
 
 static void write_bar(struct plot *plot, const struct bars *bars, size_t x, size_t colour, size_t tint, size_t *n)
@@ -336,12 +338,10 @@ static size_t write_block(struct plot *plot, const struct bars *bars, size_t c, 
 {
 	const struct axis *axes = bars->layout->axes;
 	const bool by_x = axes[AXIS_COLOUR].n_factors == 0;
-	char comment[BLOCK_COMMENT_BYTES];
-	snprintf(comment, sizeof(comment),
-		"%s: %s %s %s: x, mean, low, high, replications, drawn low, drawn high, " TROUBLES_COLUMNS "%s",
-		bars->kpi->quantity.axis, axes[AXIS_PANEL].names[bars->panel],
-		by_x ? axes[AXIS_X].names[c] : axes[AXIS_COLOUR].names[c], axes[AXIS_TINT].names[tint], last_column(bars));
-	plot_block(plot, comment);
+	const struct note_phrase group = note_phrase("%s %s %s", axes[AXIS_PANEL].names[bars->panel],
+		axes[by_x ? AXIS_X : AXIS_COLOUR].names[c], axes[AXIS_TINT].names[tint]);
+	PLOT_BLOCK(plot, bars->kpi->quantity.axis, group.text, "x", "mean", "low", "high", "replications", "drawn low",
+		"drawn high", TROUBLES_COLUMNS, last_column(bars));
 	size_t n = 0;
 	for (size_t x = by_x ? c : 0; x < (by_x ? c + 1 : axes[AXIS_X].n); x++) {
 		write_bar(plot, bars, x, by_x ? 0 : c, tint, &n);

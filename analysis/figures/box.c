@@ -1,5 +1,6 @@
 /* box: the distribution of one KPI over replications, a box for each group. violin: the same with its density. */
 #include "base/memory.h"
+#include "base/note_list.h"
 #include "figure_job.h"
 #include "statistics/estimates.h"
 #include "sweep_subjects.h"
@@ -105,12 +106,14 @@ static size_t write_boxes(
 {
 	const struct axis *axes = boxes->layout.axes;
 	size_t first = 0, least = boxes->violins ? 1 : BOX_LEAST;
+	const char *series = boxes->kpi->quantity.axis;
+	const struct note_phrase group = note_phrase("%s %s", axes[AXIS_PANEL].names[panel],
+		only_x < SIZE_MAX ? axes[AXIS_X].names[only_x] : axes[AXIS_COLOUR].names[colour]);
 	for (int outliers = 0; outliers < 2; outliers++) {
-		char comment[BLOCK_COMMENT_BYTES];
-		snprintf(comment, sizeof(comment), "%s: %s %s: %s", boxes->kpi->quantity.axis, axes[AXIS_PANEL].names[panel],
-			only_x < SIZE_MAX ? axes[AXIS_X].names[only_x] : axes[AXIS_COLOUR].names[colour],
-			outliers ? "x, value" : "x, low, q1, median, q3, high, replications");
-		size_t block = plot_block(plot, comment), n_written = 0;
+		size_t block = outliers
+			? PLOT_BLOCK(plot, series, group.text, "x", "value")
+			: PLOT_BLOCK(plot, series, group.text, "x", "low", "q1", "median", "q3", "high", "replications");
+		size_t n_written = 0;
 		first = outliers ? first : block;
 		for (size_t x = 0; x < axes[AXIS_X].n; x++) {
 			size_t n = only_x == SIZE_MAX || only_x == x ? box_values(boxes->kpi, panel, colour, x, scratch) : 0;
@@ -194,7 +197,7 @@ static size_t write_violins(struct plot *plot, const struct boxes *boxes, size_t
 	double half, double *scratch)
 {
 	const struct axis *axes = boxes->layout.axes;
-	size_t block = plot_block(plot, "outlines: x, value"), n_written = 0;
+	size_t block = PLOT_BLOCK(plot, "outlines", NULL, "x", "value"), n_written = 0;
 	for (size_t x = 0; x < axes[AXIS_X].n; x++) {
 		size_t n = only_x == SIZE_MAX || only_x == x ? box_values(boxes->kpi, panel, colour, x, scratch) : 0;
 		double low, high;
@@ -232,7 +235,7 @@ static bool draw_theory(struct plot *plot, const struct boxes *boxes, size_t pan
 	for (size_t x = 0; x < axes[AXIS_X].n; x++) {
 		double expected = only_x == SIZE_MAX || only_x == x ? box_theory(boxes, panel, colour, x) : NAN;
 		if (!isnan(expected)) {
-			block = n++ == 0 ? plot_block(plot, "theory: x, y") : block;
+			block = n++ == 0 ? PLOT_BLOCK(plot, "theory", NULL, "x", "y") : block;
 			fprintf(plot->data, "%.10g %.10g\n", middle_of(boxes, colour, x), expected);
 		}
 	}
@@ -248,7 +251,7 @@ static bool draw_theory(struct plot *plot, const struct boxes *boxes, size_t pan
 static void draw_honest(struct plot *plot, const struct boxes *boxes, size_t panel, double half, double *scratch)
 {
 	const struct axis *axes = boxes->layout.axes;
-	size_t block = plot_block(plot, "profit of an honest validator: x, median");
+	size_t block = PLOT_BLOCK(plot, "profit of an honest validator", NULL, "x", "median");
 	for (size_t colour = 0; colour < axes[AXIS_COLOUR].n; colour++) {
 		for (size_t x = 0; x < axes[AXIS_X].n; x++) {
 			fprintf(

@@ -109,7 +109,8 @@ static void draw_matrix(const struct matrices *all, struct plot *plot, size_t gr
 		plot->request->y_label != NULL ? plot->request->y_label : "true class",
 		"center rotate by 90 tc rgb grey_dark font font_text");
 	script_name_group(plot, all->layout.axes[AXIS_PANEL].names[group]);
-	const size_t block = plot_block(plot, "decided class, true class from the last, mean share (%) or -1 for none");
+	const size_t block = PLOT_BLOCK(
+		plot, NULL, NULL, "decided class", "true class from the last", "mean share (%) or -1 for none");
 	fputs("unset grid\nunset colorbox\nset border 0\nset cbrange [0:100]\n"
 		  "set palette defined (0 '#f7fafd', 15 '#c6dbef', 55 '#3577b5', 100 '#0b2f66')\n"
 		  "set xtics scale 0\nset ytics scale 0 (",

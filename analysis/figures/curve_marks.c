@@ -3,6 +3,8 @@
 
 #include "text_width.h"
 
+#include "base/note_list.h"
+
 #include <math.h>
 #include <string.h>
 
@@ -64,7 +66,7 @@ static void draw_theory(const struct curve *curve, size_t style, struct plot *pl
 		n_known += !isnan(curve->points[i].expected);
 	}
 	for (size_t i = 0; n_known > 0 && i < curve->n; i++) {
-		block = i == 0 ? plot_block(plot, "theory: x, y") : block;
+		block = i == 0 ? PLOT_BLOCK(plot, "theory", NULL, "x", "y") : block;
 		fprintf(plot->data, "%.10g %.10g\n", curve->points[i].x, curve->points[i].expected);
 	}
 	if (n_known > 0) {
@@ -76,7 +78,7 @@ static void draw_theory(const struct curve *curve, size_t style, struct plot *pl
 
 static void draw_runs(const struct curve *curve, size_t style, struct plot *plot, bool *begun)
 {
-	size_t block = plot_block(plot, "single runs: x, y");
+	size_t block = PLOT_BLOCK(plot, "single runs", NULL, "x", "y");
 	for (size_t r = 0; r < FEW_RUNS; r++) {
 		for (size_t i = 0; i < curve->n; i++) {
 			const struct point *point = &curve->points[i];
@@ -101,7 +103,7 @@ static void draw_gaps(const struct curve *curve, size_t style, struct plot *plot
 			continue;
 		}
 		if (last != SIZE_MAX && last + 1 < i) {
-			block = n_gaps++ == 0 ? plot_block(plot, "gaps: x, y") : block;
+			block = n_gaps++ == 0 ? PLOT_BLOCK(plot, "gaps", NULL, "x", "y") : block;
 			fprintf(plot->data, "%.10g %.10g\n%.10g %.10g\n0 NaN\n", curve->points[last].x, curve->points[last].y.mean,
 				curve->points[i].x, curve->points[i].y.mean);
 		}
@@ -133,7 +135,7 @@ static void draw_interval(
 /* The band of a staircase has a foot and a top for each step. */
 static void draw_step_band(const struct curve *curve, size_t style, struct plot *plot, bool *begun)
 {
-	const size_t block = plot_block(plot, "band of steps: x, low, high");
+	const size_t block = PLOT_BLOCK(plot, "band of steps", NULL, "x", "low", "high");
 	for (size_t i = 0; i + 1 < curve->n; i++) {
 		const struct point *point = &curve->points[i];
 		fprintf(plot->data, "%.10g %.10g %.10g\n%.10g %.10g %.10g\n", point->x, point->y.low, point->y.high, point[1].x,
@@ -220,7 +222,7 @@ void curves_draw_panel(const struct curves *curves, const struct curves_drawing 
 		mark_points(&all[c], plot_style(colours->styles[c]), plot, panel);
 	}
 	if (drawing->diagonal != NULL) {
-		size_t block = plot_block(plot, drawing->diagonal);
+		size_t block = PLOT_BLOCK(plot, drawing->diagonal, NULL, NULL);
 		fprintf(plot->data, "0 0\n100 100\n");
 		fprintf(next_part(plot, &begun), "data index %zu using 1:2 with lines ls %d", block, STYLE_GUIDE);
 	}
@@ -229,10 +231,8 @@ void curves_draw_panel(const struct curves *curves, const struct curves_drawing 
 	}
 	size_t first = plot->n_blocks;
 	for (size_t c = 0; c < colours->n; c++) {
-		char comment[BLOCK_COMMENT_BYTES];
-		snprintf(comment, sizeof(comment), "%s: %s %s: %s, %s, low, high, replications, size, " TROUBLES_COLUMNS,
-			panel->y_label, axes[AXIS_PANEL].names[all->panel], colours->names[c], panel->x_label, panel->y_label);
-		plot_block(plot, comment);
+		PLOT_BLOCK(plot, panel->y_label, PHRASE("%s %s", axes[AXIS_PANEL].names[all->panel], colours->names[c]),
+			panel->x_label, panel->y_label, "low", "high", "replications", "size", TROUBLES_COLUMNS);
 		spread[c] = write_points(curves, &all[c], panel, plot->data);
 	}
 	for (size_t c = 0; c < colours->n; c++) {

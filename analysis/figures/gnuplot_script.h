@@ -22,7 +22,7 @@
 #define PAD_PT 6.0 /* around the page */
 #define LABEL_CHARACTERS 120
 #define JOINED_CHARACTERS 500 /* of the shortened names of several keys, which must not be cut again */
-#define BLOCK_COMMENT_BYTES 2048
+#define BLOCK_COLUMNS_MAX 14
 #define LEGEND_MAX 24
 #define TINTS_MAX 6
 #define OWN_ROWS_MAX 6   /* of panels with legends of their own */
@@ -158,8 +158,16 @@ bool plot_measure(struct plot *plot, const struct figures_request *request, cons
 /* Opens the files and writes everything up to the first panel. */
 bool plot_begin(struct plot *plot, const struct figures_request *request, const char *name, const struct page *page,
 	struct results_error *error);
-/* Begins a block of the data file with a comment, and returns its index. Write its rows to plot->data. */
-size_t plot_block(struct plot *plot, const char *comment);
+/* What a block of the data file contains. Any text may be NULL, and the first NULL ends the columns. */
+struct block_heading {
+	const char *series; /* the quantity, or the sort of marks */
+	const char *group;  /* the runs */
+	const char *columns[BLOCK_COLUMNS_MAX];
+};
+/* Begins a block of the data file with the comment "SERIES: GROUP: COLUMN, COLUMN", and returns its index. Write its rows to
+ * plot->data. */
+size_t plot_block(struct plot *plot, const struct block_heading *heading);
+#define PLOT_BLOCK(plot, series, group, ...) plot_block(plot, &(struct block_heading){series, group, {__VA_ARGS__}})
 /* Sets up a panel, with the ranges that the user requests. The caller then writes a `plot` command to plot->script. */
 void plot_panel(struct plot *plot, struct panel *panel);
 /* Closes the files and runs gnuplot. Call it once after each successful plot_begin. */
@@ -167,7 +175,7 @@ bool plot_end(struct plot *plot, struct results_error *error);
 
 /* These write the first and the last lines of the script, for plot_begin, plot_panel and plot_end. */
 void script_write_head(struct plot *plot);
-void script_begin_names(struct plot *plot, const struct panel *panel);
+void script_begin_names(struct plot *plot);
 void script_write_names(struct plot *plot);
 /* Records the name of a place along `x` or `y` in the last panel. plot_panel records those of `page.x`. */
 void script_name_place(struct plot *plot, char axis, size_t place, const char *name);

@@ -27,7 +27,7 @@ static void draw_panel(struct plot *plot, const struct graph_picture *picture, u
 			}
 			if (!any) {
 				fprintf(plot->script, ", \\\n\tdata index %zu using 1:2%s ls %d",
-					plot_block(plot, picture->legend[shape]),
+					PLOT_BLOCK(plot, picture->legend[shape], NULL, NULL),
 					shape <= SHAPE_PATH ? ":($3-$1):($4-$2) with vectors nohead" : " with points",
 					FIRST_STYLE + (int)shape);
 			}

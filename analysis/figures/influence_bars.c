@@ -40,7 +40,7 @@ static void draw_panel(const struct bars *bars, size_t part, bool with_names, st
 {
 	const struct ranking *ranking = &bars->influence.of_part[part];
 	size_t n = bars->influence.n_keys;
-	size_t block = plot_block(plot, "place, share alone, total share, its interval (%)");
+	size_t block = PLOT_BLOCK(plot, NULL, NULL, "place", "share alone", "total share", "low (%)", "high (%)");
 	fputs("unset grid\nset grid xtics back ls 22\nset ytics scale 0 (", plot->script);
 	for (size_t i = 0; i < n; i++) {
 		const struct sobol_index *index = &ranking->indices.of_input[bars->order[i]];

@@ -144,10 +144,9 @@ static enum member_kind kind_of(const struct seats *seats, size_t row)
 static void draw_members(
 	const struct seats *seats, const struct seated_run *run, enum member_kind kind, struct plot *plot)
 {
-	static const char *const titles[] = {"honest members: from (s), to (s), node",
-		"attacking members: from (s), to (s), node", "faulty members: from (s), to (s), node"};
+	static const char *const titles[] = {"honest members", "attacking members", "faulty members"};
 	static const size_t colours[] = {COLOUR_HONEST, COLOUR_ATTACKER, COLOUR_FAULTY};
-	const size_t block = plot_block(plot, titles[kind]);
+	const size_t block = PLOT_BLOCK(plot, titles[kind], NULL, "from (s)", "to (s)", "node");
 	size_t n_periods = 0;
 	for (size_t i = 0; i < run->n_validators; i++) {
 		if (kind_of(seats, run->first + i) == kind) {
@@ -185,7 +184,7 @@ static void draw_run(const struct seats *seats, size_t p, struct plot *plot)
 	if (seats->faulty >= 0) {
 		draw_members(seats, run, MEMBER_FAULTY, plot);
 	}
-	const size_t block = plot_block(plot, "beyond the bound: from (s), to (s), number of validators");
+	const size_t block = PLOT_BLOCK(plot, "beyond the bound", NULL, "from (s)", "to (s)", "number of validators");
 	if (write_periods(seats, run, run->n_validators, plot->data) > 0) {
 		char fill[120];
 		snprintf(fill, sizeof(fill), "fc rgb colour(%zu) fs solid 1 noborder", plot_style(COLOUR_BEYOND));

@@ -4,6 +4,8 @@
 #include "palette.h"
 #include "text_width.h"
 
+#include "base/note_list.h"
+
 #include <assert.h>
 #include <limits.h>
 #include <math.h>
@@ -292,12 +294,11 @@ static void write_curve(const struct own_panel *panel, size_t curve_i, struct pl
 	const struct panel_curve *curve = &panel->curves[curve_i];
 	const char *y_label = panel->baseline != SIZE_MAX ? panel->y_label : panel->kpis[curve->kpi_i]->quantity.axis,
 			   *dashes = axes[AXIS_PANEL].names[curve->place[AXIS_PANEL]];
-	char comment[BLOCK_COMMENT_BYTES] = "";
-	text_append(comment, sizeof(comment),
-		"%s: %s %s%s%s %s: %s, %s, low, high, replications, low x, high x, drawn x, size, " TROUBLES_COLUMNS, y_label,
-		panel->letter, axes[AXIS_COLOUR].names[curve->place[AXIS_COLOUR]], dashes[0] != '\0' ? ", " : "", dashes,
-		axes[AXIS_TINT].names[curve->place[AXIS_TINT]], panel->x_label, y_label);
-	plot_block(plot, comment);
+	const struct note_phrase group = note_phrase("%s %s%s%s %s", panel->letter,
+		axes[AXIS_COLOUR].names[curve->place[AXIS_COLOUR]], dashes[0] != '\0' ? ", " : "", dashes,
+		axes[AXIS_TINT].names[curve->place[AXIS_TINT]]);
+	PLOT_BLOCK(plot, y_label, group.text, panel->x_label, y_label, "low", "high", "replications", "low x", "high x",
+		"drawn x", "size", TROUBLES_COLUMNS);
 	for (size_t i = 0; i < axes[AXIS_X].n; i++) {
 		const struct spot *spot = &curve->spots[i];
 		const double x = drawn_x(panel, plot, curve_i, i);

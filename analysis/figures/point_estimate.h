@@ -6,7 +6,7 @@
 #include "gnuplot_script.h"
 
 #define FEW_RUNS 4 /* so many replications can be drawn one by one */
-#define TROUBLES_COLUMNS "unsafe runs, stalled runs, overloaded runs, unfinished runs"
+#define TROUBLES_COLUMNS "unsafe runs", "stalled runs", "overloaded runs", "unfinished runs"
 #define TROUBLE_MARK "†"
 #define UNSAFE_MARK "‡"
 #define UNBOUNDED_MARK "∞"

@@ -271,10 +271,10 @@ static void draw_panel(const struct course *course, size_t p, struct plot *plot,
 	const size_t row = course->shown[p];
 	const struct span span = visible(course, course->spans[row]);
 	shade(course, row, plot, panel);
-	size_t rows = plot_block(
-		plot, "time (s), truth, lowest and highest honest report, lowest and highest false report");
+	size_t rows = PLOT_BLOCK(plot, NULL, NULL, "time (s)", "truth", "lowest honest report", "highest honest report",
+		"lowest false report", "highest false report");
 	write_rows(course, span, course->usual_s[p], plot, panel);
-	size_t decisions = plot_block(plot, "time of acceptance (s), decision");
+	size_t decisions = PLOT_BLOCK(plot, NULL, NULL, "time of acceptance (s)", "decision");
 	bool decided = write_decisions(course, span, plot);
 	fprintf(plot->script,
 		"plot data index %zu using 1:3:4 with filledcurves fc rgb colour(%zu) fs transparent solid %g noborder", rows,

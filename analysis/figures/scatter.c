@@ -100,10 +100,7 @@ static void draw_points(const struct scatter *scatter, const struct factor *fact
 	for (size_t first = 0, n; first < grouping->n; first += n) {
 		n = grouping_part_size(grouping, first);
 		size_t colour = colours->of_row[grouping->part_row[grouping->groups[first].part]];
-		char comment[300];
-		snprintf(
-			comment, sizeof(comment), "%s, %s; %.90s", factor->label, scatter->quantity.name, colours->names[colour]);
-		size_t block = plot_block(plot, comment);
+		size_t block = PLOT_BLOCK(plot, NULL, colours->names[colour], factor->label, scatter->quantity.name);
 		for (const struct group *point = grouping->groups + first; point < grouping->groups + first + n; point++) {
 			fprintf(plot->data, "%.10g %.10g\n", number_at(factor, factor->of_row[point->cell->row]),
 				point->cell->estimate.mean * scatter->quantity.scale);

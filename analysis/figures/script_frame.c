@@ -1,5 +1,6 @@
 /* The lines before and after the commands of a gnuplot script. Its first comments say how the figure was made. Its last
- * comments have the whole names that the figure wraps, shortens or skips, for Python's `Figure.data`. */
+ * comments have the whole names that the figure wraps, shortens or skips, for Python's `Figure.data`, which also reads
+ * the headings of the blocks in the data file. */
 #include "factor_layout.h"
 #include "gnuplot_script.h"
 
@@ -9,6 +10,9 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define TABS_VARIABLE "SYNOD_TABBED_HEADINGS"
+#define FIELD_BYTES 1024 /* of a name in the heading of a block */
 
 /* Writes a line that names one of the figure's files. */
 static void write_file_line(const struct plot *plot, const char *before, const char *suffix, const char *after)
@@ -73,16 +77,35 @@ static void write_name(FILE *out, const char *name)
 	fputc('\n', out);
 }
 
-void script_begin_names(struct plot *plot, const struct panel *panel)
+static void write_field(FILE *out, const char *before, const char *text)
 {
-	const bool heads_column = plot->page.x == NULL || plot->page.own_axes;
-	const char *const labels[] = {heads_column ? panel->x_label : NULL, panel->y_label};
+	char clean[FIELD_BYTES];
+	text_clean(clean, sizeof(clean), text == NULL ? "" : text, sizeof(clean));
+	fprintf(out, "%s%s", before, clean);
+}
+
+/* A label may contain commas and colons, but no tab. The Python package therefore asks for a tab before each field. */
+size_t plot_block(struct plot *plot, const struct block_heading *heading)
+{
+	const bool has_tabs = getenv(TABS_VARIABLE) != NULL;
+	const char *const titles[] = {heading->series, heading->group}, *before = " ";
+	fputs(plot->n_blocks > 0 ? "\n\n#" : "#", plot->data);
 	for (size_t i = 0; i < 2; i++) {
-		if (labels[i] != NULL && strpbrk(labels[i], ",:;") != NULL) { /* these signs also divide a block's comment */
-			fputs("# label: ", plot->names);
-			write_name(plot->names, labels[i]);
+		if (has_tabs || titles[i] != NULL) {
+			write_field(plot->data, has_tabs ? "\t" : before, titles[i]);
+			before = ": ";
 		}
 	}
+	for (size_t i = 0; i < BLOCK_COLUMNS_MAX && heading->columns[i] != NULL; i++) {
+		write_field(plot->data, has_tabs ? "\t" : before, heading->columns[i]);
+		before = ", ";
+	}
+	fputc('\n', plot->data);
+	return plot->n_blocks++;
+}
+
+void script_begin_names(struct plot *plot)
+{
 	fprintf(plot->names, "# panel from block %zu\n", plot->n_blocks);
 	script_name_x(plot, plot->page.x);
 }

@@ -156,7 +156,7 @@ static void write_caption(const struct sources *sources, const struct frame *fra
 
 static void draw_bars(const struct sources *sources, struct plot *plot)
 {
-	const size_t n = sources->n_bars, block = plot_block(plot, "place, value");
+	const size_t n = sources->n_bars, block = PLOT_BLOCK(plot, NULL, NULL, "place", "value");
 	fputs("unset grid\nset grid xtics back ls 22\nset ytics scale 0 (", plot->script);
 	for (size_t i = 0; i < n; i++) {
 		fprintf(plot->data, "%zu %.10g\n", n - 1 - i, sources->bars[i].value);

@@ -1,6 +1,7 @@
 #include "analysis/space_time.h"
 
 #include "base/memory.h"
+#include "base/note_list.h"
 #include "fault_windows.h"
 #include "figure_job.h"
 
@@ -192,9 +193,9 @@ static void fill_legend(struct page *page, const struct drawing *drawing)
 
 /* Blocks of the data file. */
 
-static size_t write_spans(struct drawing *drawing, const char *comment, const struct space_time_span *spans, size_t n)
+static size_t write_spans(struct drawing *drawing, const char *name, const struct space_time_span *spans, size_t n)
 {
-	size_t block = plot_block(&drawing->plot, comment);
+	size_t block = PLOT_BLOCK(&drawing->plot, name, NULL, NULL);
 	for (size_t i = 0; i < n; i++) {
 		fprintf(drawing->plot.data, "%.10g %.10g %.10g 0\n", on_axis(drawing, spans[i].from_s) * drawing->scale,
 			height(drawing, (double)spans[i].line),
@@ -207,7 +208,7 @@ static size_t write_spans(struct drawing *drawing, const char *comment, const st
 static size_t write_lives(struct drawing *drawing)
 {
 	const struct space_time *figure = drawing->figure;
-	size_t block = plot_block(&drawing->plot, "lifelines: time, height, duration, 0");
+	size_t block = PLOT_BLOCK(&drawing->plot, "lifelines", NULL, "time", "height", "duration", "0");
 	for (size_t line = 0; line < figure->n_lines; line++) {
 		double from = figure->from_s;
 		for (size_t i = 0; i <= figure->n_downs; i++) {
@@ -256,10 +257,8 @@ static void plot_arrows(struct drawing *drawing, size_t phase, enum arrow_sort s
 			continue;
 		}
 		if (!any) {
-			char comment[120];
-			snprintf(
-				comment, sizeof(comment), "%.60s%s: time, height, duration, rise", figure->phases[phase], sorts[sort]);
-			block = plot_block(&drawing->plot, comment);
+			block = PLOT_BLOCK(&drawing->plot, PHRASE("%.60s%s", figure->phases[phase], sorts[sort]), NULL, "time",
+				"height", "duration", "rise");
 			any = true;
 		}
 		write_arrow(drawing, arrow);
@@ -292,7 +291,7 @@ static void plot_marks(struct drawing *drawing, enum space_time_mark_kind kind)
 	if (!drawing->marks[kind]) {
 		return;
 	}
-	size_t block = plot_block(&drawing->plot, mark_names[kind]);
+	size_t block = PLOT_BLOCK(&drawing->plot, mark_names[kind], NULL, NULL);
 	for (size_t i = 0; i < figure->n_marks; i++) {
 		if (figure->marks[i].kind == kind) {
 			fprintf(drawing->plot.data, "%.10g %.10g\n", on_axis(drawing, figure->marks[i].at_s) * drawing->scale,

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from .figure import Figure
+from .figure import TABBED_HEADINGS, Figure
 from .frames import is_frame, settings_text
 from .program import SEED_IN_SET, Error, options, refuse_sklearn_keywords, scratch_name, several, shows_progress, start
 from .scenario import Scenario, Writer, arguments
@@ -178,5 +178,5 @@ def calibrate(scenario: Scenario, to: Any, fit: str | Sequence[str] | Mapping[st
         "to": os.fspath(to), "fit": None if fit is None else key_list(fit), "as_": names, "output": fitted or output,
         "rows": None if rows is None else ",".join(map(str, several(rows))), "json": True, "quiet": not progress,
         "figure": folder if figure and shutil.which("gnuplot") else "none", **more})
-    found = json.loads(start(["calibrate", *words], text, progress).text)
+    found = json.loads(start(["calibrate", *words], text, progress, variables=TABBED_HEADINGS).text)
     return Calibration(found, fitted, next(folder.glob("*.svg"), None))
