@@ -13,6 +13,8 @@ CODE_MARK = "\u2064"
 CODE = re.compile(f"{CODE_MARK}([^{CODE_MARK}]*){CODE_MARK}")
 # Places in a scenario that Python wrote, and the lines that quote it.
 PLACE = re.compile(r"^standard input(?::\d+)*: (.*\n)(?: +\d+ \|.*\n +\|.*\n)?", re.MULTILINE)
+# The program's messages have the form of a compiler's, "SOURCE: LABEL: TEXT", where the source is optional.
+LABEL = re.compile(r"(?:.*?: )??(error|note): ")
 FRAME = re.compile(r"^(synod: |--set .*?: (?=error: |note: )|--set .*?: )?(error: |note: )?")
 SWITCHES = ("allow-external beyond bootstrap csv first force full influence json latex narrow no-learning skip-unfit "
             "skipped steady survival theory unpaired words").split()
@@ -68,7 +70,8 @@ def sentences(said: str, scratch: str) -> tuple[list[Message], list[Message]]:
             text = re.sub(re.escape(scratch) + r"/\S+\.h5", "an earlier result", text, count=1)
         if text.startswith("results: ") or (scratch in text and re.search(r"\.h5\b", text) and "error: " not in text):
             continue
-        is_note = re.match(r"(.*?: )?note: ", text) and not re.match(r"(.*?: )?error: ", text)
+        label = LABEL.match(text)
+        is_note = label is not None and label[1] == "note"
         text = re.sub(r"^(-|standard input): ", "", FRAME.sub("", text.removeprefix("synod: ")))
         text = reworded(re.sub(r"^- ", "the scenario ", text))  # `-` is the name of the standard input
         if is_note and not errors:

@@ -14,6 +14,7 @@ import numpy
 import pandas
 from sklearn.linear_model import Ridge
 from sklearn.preprocessing import StandardScaler
+from synod.messages import sentences
 
 NOISY = {**SMALL, "network": {"latency": {"kind": "uniform", "min": 0.01, "max": 0.02}}, "replications": 3}
 PARCELS = {**SMALL, "workload": "dimweight"}
@@ -86,6 +87,12 @@ class Notebooks(Case):
                     said = str(error)
                 self.assertRegex(said, "(?s)" + wanted)
                 self.assertNotRegex(said, r"--[a-z]|synod-\w+/")
+
+    def test_the_first_label_tells_a_note_from_an_error(self):
+        said = "synod: note: a script says error: 1\n--set a=b: error: wrong\nnote: advice\n"
+        errors, notes = sentences(said, "/scratch")
+        self.assertEqual([one.text for one in notes], ["a script says error: 1"])
+        self.assertEqual([one.text for one in errors], ["wrong", "note: advice"])
 
     def test_an_error_begins_with_its_cause(self):
         with self.assertRaisesRegex(synod.Error, "^unknown key `bach`\nnote: known here.*\nnote: `PBFT` is read as"):
