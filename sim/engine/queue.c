@@ -89,8 +89,15 @@ static inline unsigned shift_of(const struct queue *queue, unsigned level)
 static inline unsigned slot_of(const struct queue *queue, sim_time time)
 {
 	uint64_t difference = (uint64_t)time ^ (uint64_t)queue->last;
-	unsigned level = (63 + queue->bias - (unsigned)__builtin_clzll(difference)) >> 3;
+	const unsigned highest_bit = 63 ^ (unsigned)__builtin_clzll(difference);
+	const unsigned level = (highest_bit + queue->bias) >> 3;
 	return level << 8 | (unsigned)((uint64_t)time >> shift_of(queue, level) & 0xff);
+}
+
+/* The number of entries in a slot's bucket. Slots are indices into all levels, one after another. */
+static inline size_t *count_of(struct queue *queue, unsigned slot)
+{
+	return (size_t *)queue->counts + slot;
 }
 
 static inline void add_to_bucket(struct queue *queue, struct queue_entry entry)
@@ -110,7 +117,7 @@ static inline void add_to_bucket(struct queue *queue, struct queue_entry entry)
 		bucket->last = chunk = fresh;
 	}
 	chunk->entries[chunk->n++] = entry;
-	queue->counts[slot >> 8][slot & 0xff]++;
+	++*count_of(queue, slot);
 }
 
 static void reserve_current(struct queue *queue, size_t n)
@@ -268,7 +275,7 @@ static struct queue_chunk *take_bucket(struct queue *queue, unsigned slot)
 	uint64_t *digits = queue->digits[level];
 	struct queue_chunk *first = queue->buckets[slot].first;
 	queue->buckets[slot] = (struct queue_bucket){0};
-	queue->counts[level][slot & 0xff] = 0;
+	*count_of(queue, slot) = 0;
 	digits[(slot & 0xff) >> 6] &= ~(UINT64_C(1) << (slot & 63));
 	if ((digits[0] | digits[1] | digits[2] | digits[3]) == 0) {
 		queue->levels &= ~(1u << level);
@@ -416,7 +423,7 @@ static void reach(struct queue *queue, size_t through)
 	sim_time next = next_bucket(queue);
 	while (queue->n_current < ARRAY_MIN && queue->levels != 0 && next <= end) {
 		unsigned slot = lowest_slot(queue);
-		size_t n = queue->counts[slot >> 8][slot & 0xff];
+		size_t n = *count_of(queue, slot);
 		/* `last` stays the same, since the entries that are cut off may precede this bucket. */
 		queue->current_end = end_of(queue, (uint64_t)next, slot);
 		sort_bucket(queue, take_bucket(queue, slot), n);
@@ -438,7 +445,7 @@ void queue_advance(struct queue *queue)
 	queue->moved = 0;
 	unsigned slot = lowest_slot(queue);
 	unsigned level = slot >> 8;
-	size_t n = queue->counts[level][slot & 0xff];
+	size_t n = *count_of(queue, slot);
 	size_t limit = queue->n / 16;
 	if (limit < SORT_MIN) {
 		limit = SORT_MIN;
@@ -464,7 +471,7 @@ void queue_extend(struct queue *queue, size_t n_wanted)
 {
 	while (queue->n_current - queue->head < n_wanted && queue->levels != 0) {
 		unsigned slot = lowest_slot(queue);
-		size_t n = queue->counts[slot >> 8][slot & 0xff];
+		size_t n = *count_of(queue, slot);
 		if (n > n_wanted) {
 			return;
 		}
