@@ -94,12 +94,22 @@ bool is_near_leader_timeout(const struct frame *frame, size_t row)
 		(!trains && resembles(run_number(frame, row, "latency_mean_s"), timeout_s));
 }
 
+/* If a Tendermint validator's prevote times out in a round that succeeds, the validator has missed the decided proposal. It then
+ * waits for a retransmission, which the leader's timeout paces. */
+static double wait_for_missed_proposal(const struct frame *frame, size_t row, const char *key)
+{
+	static const char prevote[] = "protocol.timeout_prevote";
+	const bool has_waited = strcmp(key, leader_timer_key(frame, row)) == 0 && timer_is_excused(frame, row, prevote);
+	return has_waited ? run_share(frame, row, prevote, DEED_WAITED) : 0;
+}
+
 struct timer_shares timer_shares_of(const struct frame *frame, size_t row, const char *key)
 {
 	const bool only_ticks = strcmp(key, "protocol.heartbeat") == 0; /* during a wait for something else */
 	const double waited = run_share(frame, row, key, DEED_WAITED);
+	const bool is_idle = waited <= 0 || only_ticks || timer_is_excused(frame, row, key);
 	return (struct timer_shares){
-		.waited = waited <= 0 || only_ticks || timer_is_excused(frame, row, key) ? 0 : waited,
+		.waited = fmax(is_idle ? 0 : waited, wait_for_missed_proposal(frame, row, key)),
 		.sent = fmax(run_share(frame, row, key, DEED_SENT), 0),
 		.omitted = fmax(
 			run_share(frame, row, key, strcmp(key, "workload.deadline") == 0 ? DEED_LIMITED : DEED_DISCARDED), 0),

@@ -287,6 +287,7 @@ TEST(a_timer_of_a_round_is_named_only_if_a_round_has_failed)
 		"$SYNOD run t.yaml -o t.h5 --force >said; $SYNOD show t.h5 --csv | grep -c 'timeout_prevote:waited=[1-9][0-9]'",
 		0, "1");
 	expect("grep timeout_prevote said", 1, NULL);
+	expect("cat said", 0, "`protocol.timeout_propose` is 500 ms (");
 	expect("$SYNOD run t.yaml --set validators=7", 0, "timeout_prevote");
 }
 
