@@ -1,6 +1,9 @@
 /* `random`: random values over the range of plausible answers. A gradient has no such range, and becomes Gaussian noise.
  *
- * Source of the noise: [blanchard2017]. */
+ * Source of the noise: [blanchard2017].
+ *
+ * `random` draws its values from the range of the training data, so a larger training set (`predictor.train`) makes
+ * this attack stronger. */
 #include "classes.h"
 #include "common.h"
 

@@ -1,3 +1,8 @@
+/* See first_difference.h.
+ *
+ * The option `--first` looks for the event at which two runs diverge, but skips differences that have no effect of
+ * their own. For example, an added attack usually appears only when it first changes a value or a message, and not
+ * when it is announced or sets a timer. */
 #include "first_difference.h"
 
 #include "stored_run.h"

@@ -1,4 +1,14 @@
-/* See report_versions.h. */
+/* See report_versions.h.
+ *
+ * An attacker may send its true prediction to some receivers, and this prediction may come first in the log. Metrics
+ * of attack detection then treat it as honest. Metrics that compare the decision with the honest predictions do not
+ * include it among them.
+ *
+ * `adaptive` optimises against each group of receivers separately, and does not anticipate the order in the log.
+ * Each conflicting gradient has to be uploaded separately.
+ *
+ * If validators commit to their predictions before revealing them, only the prediction that matches the attacker's
+ * first commitment in the log is accepted. The others are refused without a penalty. */
 #include "report_versions.h"
 
 #include "attackers.h"

@@ -1,3 +1,9 @@
+/* See tables/common_unit.h.
+ *
+ * A known unit or currency in brackets, such as `(kg)` or `(EUR/MWh)`, is always read as a unit. Any other word in
+ * brackets is normally part of the column's name, as in `SVR (RBF)`. It is read as a unit only if it appears in the
+ * headings of all sources, or in that of the true values. To label the values with any other unit, set
+ * `workload.unit`. */
 #include "tables/common_unit.h"
 
 #include "notation.h"

@@ -1,3 +1,9 @@
+/* See palette.h.
+ *
+ * Each protocol has a fixed colour, so that different figures match. A `case` with the name of a protocol gets the
+ * same colour. There are more protocols than colours, so a protocol gets an unused colour if another protocol in the
+ * figure has taken its own. The values of other keys get their colours in the order of the sweep, and keep them if
+ * you select runs with `--where`. To choose the order yourself, use `--colours`. */
 #include "palette.h"
 
 #include "base/memory.h"

@@ -1,3 +1,8 @@
+/* See comparisons.h.
+ *
+ * If a KPI is constant in both of two compared cells, there is no variance on which to base a test. `synod stats`
+ * then prints only the difference, and does not count this comparison in Holm's correction. Proportions of runs need
+ * no variance, so they are still tested, unless the runs are identical. */
 #include "comparisons.h"
 
 #include "base/memory.h"

@@ -1,5 +1,9 @@
 /* Lets attackers forge the messages of their seats. They can withhold, delay and repeat those of a handover, but not
- * falsify them. */
+ * falsify them.
+ *
+ * At each change of the members, an attack on the protocol forgets the messages that it has stored, and divides the
+ * honest members into new groups. The attack `adaptive` tests its candidate values against the reports of the latest
+ * members. Other attacks on predictions see the predictions of all validators. */
 #include "membership_inner.h"
 
 /* A copy in the hands of the protocol, which sees the seat as its sender. */

@@ -16,7 +16,12 @@
  * vote, or asks the leader for the proposal. It waits up to twice as long if a block takes longer to send. It does so once more
  * after the same time, and then once in a base
  * timeout. After it has given up the view, it repeats that instead, and also when it hears from a validator again after
- * a longer silence. An outage of any length therefore ends within one base timeout. */
+ * a longer silence. An outage of any length therefore ends within one base timeout.
+ *
+ * Each proposal contains a proof that its view has begun, so that lagging validators can catch up.
+ *
+ * If a validator is missing an ancestor of a block, it fetches the ancestor from the block's sender. Except in
+ * MonadBFT, a leader that is still waiting for an ancestor abandons its view after a quarter of the initial timeout. */
 #include "chained.h"
 
 #include "sim/interface.h"

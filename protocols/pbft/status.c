@@ -11,7 +11,10 @@
  *
  * A replica that waits sends a status message at least twice in a base timeout, unless its processor is busy. A
  * replica that waits for nothing sends status messages more and more rarely. If view_timeout is off, there are
- * no status messages. */
+ * no status messages.
+ *
+ * Departs from the paper, which does not specify this: a replica does not retransmit its view-change message while
+ * it is busy, so that retransmissions do not saturate a slow link. */
 #include "pbft.h"
 
 /* Whether this replica is a primary that collects requests for its next proposal, and waits for nothing else. */

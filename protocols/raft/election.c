@@ -1,4 +1,7 @@
-/* Elections. Raft 5.2, 5.4.1; thesis 3.10, 4.2.3, 6.2, 9.6. */
+/* Elections. Raft 5.2, 5.4.1; thesis 3.10, 4.2.3, 6.2, 9.6.
+ *
+ * Departs from etcd, where a server can vote immediately after a restart. With `check_quorum`, it ignores candidates
+ * for one election timeout, so an outage is longer if the election needs its vote. */
 #include "raft.h"
 
 void raft_reset_election_timer(struct node *node)

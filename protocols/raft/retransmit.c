@@ -1,7 +1,11 @@
 /* The leader repeats appends, probes, notices of commits and rounds of heartbeats that stay unanswered. Raft 5.1, 5.5.
  *
  * Only the leader's own timer starts a repetition, and only an answer to the missing message ends the backoff. A follower
- * can therefore not ask for repetitions: it receives at most 20 of them for each new message. */
+ * can therefore not ask for repetitions: it receives at most 20 of them for each new message.
+ *
+ * The leader retransmits three kinds of message if they get no reply: AppendEntries messages, announcements of a
+ * commit, and the heartbeats that confirm a read. When it gives up, it sends that follower only heartbeats. With
+ * `forward: on`, followers retransmit forwarded requests by the same rules. */
 #include "raft.h"
 
 static sim_time later(sim_time a, sim_time b)

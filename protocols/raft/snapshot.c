@@ -1,4 +1,7 @@
-/* Log compaction and snapshots. Raft 7; thesis 5. */
+/* Log compaction and snapshots. Raft 7; thesis 5.
+ *
+ * Departs from the original, whose leader sends a snapshot to all lagging servers at once. Here it sends to only one
+ * at a time, so several lagging servers take longer to catch up. */
 #include "raft.h"
 
 /* The last entry up to `base` that the leader can discard. A server that receives a snapshot needs the entries after it until

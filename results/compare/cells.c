@@ -1,4 +1,8 @@
-/* The rules by which two cells are equal, agree within a tolerance, or differ. */
+/* The rules by which two cells are equal, agree within a tolerance, or differ.
+ *
+ * The sentences in `verdict_reason`, `detail` and `notes` are never compared. The columns `idle_parts`,
+ * `idle_causes`, `note_records` and `acted_keys` are only used to produce notes, and are compared only between files
+ * of the same version. */
 #include "steps.h"
 
 #include "results/where.h"

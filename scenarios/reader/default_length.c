@@ -1,3 +1,9 @@
+/* See default_length.h.
+ *
+ * All points of a sweep get the longest time that any of them needs. If the scenario has a change such as a fault,
+ * the load of every point lasts for exactly this time (`stop.arrivals`), so a slow protocol or a low load can have
+ * fewer than 1,000 items. Without any change, the load is steady, so a low load keeps its 1,000 items and may last
+ * longer than a high one. */
 #include "default_length.h"
 
 #include "base/param_kind.h"

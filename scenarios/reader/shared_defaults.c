@@ -1,3 +1,9 @@
+/* See shared_defaults.h.
+ *
+ * Real nodes always retransmit unanswered messages, and must keep old messages for this purpose. To save that
+ * memory, synod's nodes retransmit by default only if the scenario needs it, for example because it has a fault. On
+ * a healthy network with constant delays, retransmissions change the messages and the latency by less than 10 %,
+ * which `./dev law ordinary` tests. */
 #include "shared_defaults.h"
 
 #include "base/quantity.h"

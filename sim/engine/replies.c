@@ -2,7 +2,9 @@
  *
  * Most protocols execute a block, and then vote for the next one or propose it. A validator sends its messages in order, so
  * that vote would wait behind a reply for each request of the block, and the whole protocol with it. Real validators have other
- * threads and connections for their clients. The list of held replies lives in the run's arena. */
+ * threads and connections for their clients. The list of held replies lives in the run's arena.
+ *
+ * A later message still waits behind the replies, since each network interface has a single queue. */
 #include "world_inner.h"
 
 struct held_reply {

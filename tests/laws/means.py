@@ -1,4 +1,21 @@
-"""The means, intervals and counts of docs/reference/mean-rules.md, computed from `synod show --csv` as it says."""
+"""The means, intervals and counts of docs/reference/mean-rules.md, computed from `synod show --csv` as it says.
+
+If a figure cannot show all swept keys, synod fixes some of the remaining keys, and averages over the others. Each
+combination of the averaged keys' values is called a setting. For example, a mean over three kinds of attack has
+three settings.
+
+- A setting is included only if it has a value in all cells of that KPI in the figure or panel, apart from entirely
+  empty cells. A latency that is hidden because many items are unanswered is treated as missing.
+- The output lists each omitted setting. The counts of unsafe and unfinished runs still include it.
+- The cell's mean m is the unweighted mean of its settings' means.
+- Each replication that has a value in all these settings gives one observation, the mean of these values. If every
+  setting has identical runs, there is only one observation.
+- The interval follows the manual's table of intervals. It is centred on m, and uses the n and s of the
+  observations. If a replication has no value in one setting, its other values contribute to m but to no
+  observation, which makes the interval conservative.
+
+Wilson's interval needs observations that are 0 or 1, and whose mean is m. If averaging breaks one of these
+conditions, a proportion of runs gets the interval for a proportion of items instead."""
 from dataclasses import dataclass
 
 import numpy as np

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Buffered rounds give the loss of a model that knows nothing of synod: test_buffer.py [CASES [FIRST]]
 
-The model follows docs/reference/training-rules.md, with fixed times for ordering a gradient, settling a round and
+The model follows the rules in test_gradients.py, with fixed times for ordering a gradient, settling a round and
 delivering a model. A case counts only if 27 combinations of these times give the same rounds, so that no protocol can
 matter. Node 0 leads, and is too slow to train.
 """

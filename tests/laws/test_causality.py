@@ -2,10 +2,27 @@
 """The law of causality: until a fault or an attack begins, a run equals the run without it.
 
 With `network.repetitions: always`, both runs of a pair have the same items, clients, times and values up to that
-moment. docs/reference/network-rules.md lists the exceptions, which `exception_of` names.
+moment. The exceptions are listed below, and `exception_of` names those that a drawn pair can meet.
 
-Usage: test_causality.py [N [FIRST]]. $SYNOD is the program. The protocols take turns, and those for which the manual
-has no exception come more often. A scenario that synod refuses is drawn again."""
+Usage: test_causality.py [N [FIRST]]. $SYNOD is the program. The protocols take turns, and those for which there
+is no exception come more often. A scenario that synod refuses is drawn again.
+
+These are the exceptions, in which a later fault or attack has an earlier effect:
+
+- Keys that refer to the attackers, such as `aggregator.faulty: attackers` and `workload.data_for: honest`. The
+  scenario explicitly asks for this knowledge.
+- A crash, pause, isolation or flap, together with a `count` or `fraction` of attackers. The attackers are drawn
+  among the other validators.
+- `assumes.enforced`. Papers state their assumptions for the validators that never attack or stay down.
+- Attacks in `fltrain` with `exchange`. A round's duration and loss are measured at the validators that never
+  attack.
+- Attacks on the protocol under `gasper`. An attacker never puts its own votes into its blocks, since it may have
+  withheld them.
+- An attack's `from_round` and `until_round`, in training without consensus. The validator whose result is measured
+  is chosen by time and not by round, so attackers are excluded from the time `from` onwards.
+- The final reads of `broadcast` without consensus. They omit validators that attack at any time.
+- Disk faults under protocols in Lua or modules. These protocols decide at the start whether to simulate writes,
+  which can reorder simultaneous events."""
 import collections
 import csv
 import json
@@ -134,7 +151,7 @@ def draw(rng: random.Random, protocol: str, is_fault: bool, folder: Path) -> tup
 
 
 def exception_of(scenario: Part, part: Part) -> str:
-    """The entry of the manual under which the pair may differ, or an empty string."""
+    """The exception under which the pair may differ, or an empty string."""
     protocol, is_attack = scenario["protocol"]["kind"], part["kind"] in ON_PROTOCOL + ON_WORKLOAD
     if protocol == "exchange" and scenario["workload"]["kind"] == "fltrain" and is_attack:
         return "decentralized learning"

@@ -3,7 +3,12 @@
 
 The bounds are means over as many runs as all scenarios have together, with another seed. Each scenario has ten
 replications, and is tested with five claims in each direction. The check fails if one direction gives one of these
-results in more than 7.5 % of the scenarios."""
+results in more than 7.5 % of the scenarios.
+
+We repeated one study with 400 sets of random numbers. It has ten replications of 20 parcels, and five claims about
+errors, tail latencies and paired differences. If the claims said that the mean is below the bound, 9 studies had a
+false "supported" and none a false "contradicted". If they said that it is above the bound, these counts were 1 and
+9."""
 import collections
 import json
 import os

@@ -1,9 +1,36 @@
 #!/usr/bin/env python3
-"""No ordered gradient is lost without a cause that the manual lists: test_gradients.py [CASES [FIRST]]
+"""No ordered gradient is lost without a cause that is listed below: test_gradients.py [CASES [FIRST]]
 
-The law reads the log from the table `transactions`, and follows each gradient by the rules of
+The law reads the log from the table `transactions`, and follows each gradient by the rules below and of
 docs/reference/training-rules.md. Each round must aggregate exactly the nodes that these rules give it. An instance
 has one transaction, so that the table shows the whole order.
+
+Gradients that miss their round follow these rules:
+
+- A node computes one gradient at a time, and never abandons it. Otherwise, a slow node would start again with every
+  new model, and might never finish.
+- Submitted gradients wait in a single queue, in the order of the log, so that all validators put the same gradients
+  into each round. They also join the queue while a round is waiting for attestations. Under `none`, which has no
+  common log, each validator has its own queue.
+- A new round drops the queued gradients whose model is more than `staleness` rounds old, and takes the first
+  `quorum` of the rest. The others stay in the queue. If more nodes are computing than a round takes, the queue
+  grows until it fills each round by itself, even if all nodes are equally fast.
+- A gradient whose model is s rounds old is multiplied by (1 + s)^-`stale_power` before any defence sees it. The
+  table `gradients` shows it after this multiplication.
+
+A gradient that is in the log reaches the defences unless one of the following causes applies. The table
+`transactions` records the reason for each refusal.
+
+- Its model is more than `staleness` rounds old: it is refused as `stale`, or dropped from the queue.
+- The current round is full, and the gradient would be too old for the next one: it is refused as `late`.
+- Its node sends a newer gradient: that one replaces it in the queue, or in a round that is still collecting.
+- Its node has already sent this gradient or a newer one: it is refused as `duplicate`.
+- Its node is in the committee: it is refused as `late`, or dropped when the node joins the committee.
+- The session is paused or over, or its node is not registered: it is refused as `paused`, `wrong-state` or
+  `stranger`, or left in the queue at the end.
+- It contains a number that is not finite: it is refused as `not-finite`.
+- Too few validators can download it: it is counted in `gradients_withheld`.
+- Under `none`, it is more than `lookahead` rounds ahead: it is refused as `early`.
 """
 import collections
 import csv

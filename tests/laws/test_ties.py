@@ -3,7 +3,18 @@
 
 If all values change their sign, so does each aggregate. No row, and no point that Weiszfeld's method finds, has a
 smaller total distance than the geometric median. Some rules also break the ties of decimal fractions like those of
-whole numbers. The variable SYNOD names the program."""
+whole numbers. The variable SYNOD names the program.
+
+Several aggregators prefer the prediction that arrived first. `krum`, `multi-krum` and `bulyan` do so if two
+predictions have the same score. As in Flower, Bulyan always computes a score from at least one neighbour.
+`mean-around-median` and `bulyan` do so if two values are equally far from the median, and `monna` and `before: nnm`
+if two predictions are equally far from the centre. `mda` does so if two subsets have the same diameter, and `dnc`
+if two predictions are equally far along the direction of the largest variance, although rounding errors settle some
+of these ties.
+
+Negating all predictions normally negates the aggregate. The exceptions are `chainlink`, `majority`, `pyth`,
+`select`, `weighted-majority` and `yuma`, whose definitions are asymmetric. For example, `chainlink` takes the upper
+of two middle values."""
 import collections
 import json
 import math

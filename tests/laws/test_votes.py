@@ -4,7 +4,10 @@
 The tables have gaps and ties. Each decision must be a class with the most votes of its row, or none after a tie with
 `ties: undecided`. A run with vectors must have the decisions and the accuracy of a run with single rows.
 
-Usage: test_votes.py [N [FIRST]]. $SYNOD is the program."""
+Usage: test_votes.py [N [FIRST]]. $SYNOD is the program.
+
+`majority` and `weighted-majority` decide each row of a vector separately, from the votes that are present. With
+`ties: undecided`, only the tied rows get no value, and the KPI `ties` counts the vectors that have such rows."""
 import collections
 import json
 import random

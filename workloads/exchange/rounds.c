@@ -1,4 +1,7 @@
-/* The rounds of the exchange: when a validator sends, which values it accepts, and how long it waits. See exchange.h. */
+/* The rounds of the exchange: when a validator sends, which values it accepts, and how long it waits. See exchange.h.
+ *
+ * The random graphs of the topology `time-varying` may be disconnected, and receivers know their senders without any
+ * extra messages. */
 #include "exchange.h"
 #include "row_kernels.h"
 

@@ -1,4 +1,7 @@
-/* See expected_memory.h. The reports of the latest items form a queue, which drops them when the replica has closed them. */
+/* See expected_memory.h. The reports of the latest items form a queue, which drops them when the replica has closed them.
+ *
+ * The copy of the memory does not include true values that audits reveal in the meantime, or any state that an
+ * external program keeps outside `context.memory`. */
 #include "expected_memory.h"
 #include "members.h"
 

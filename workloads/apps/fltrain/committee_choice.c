@@ -1,4 +1,10 @@
-/* See committee.h. */
+/* See committee.h.
+ *
+ * A member of the committee gives the worst score to an update that it cannot download. Each score takes 8 bytes in
+ * the log, and an update without any score is never aggregated.
+ *
+ * If two updates have the same accuracy, a member ranks them by their loss. If they have the same median rank, the
+ * better median score decides, and then the lower index of the node. */
 #include "committee.h"
 #include "kpi_value.h"
 #include "nodes.h"

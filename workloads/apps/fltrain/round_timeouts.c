@@ -8,7 +8,11 @@
  * gateway asks to end the wait instead.
  *
  * With `quorum: auto`, a gateway also asks to end a wait if a majority has answered, and all others are down. As for items
- * (workloads/items/awaited_reports.c), the simulator knows who is down. */
+ * (workloads/items/awaited_reports.c), the simulator knows who is down.
+ *
+ * To save messages, the validators tick only during the last three epochs of a wait.
+ *
+ * The start of the training waits for `patience` once if more than f validators are down from the beginning. */
 #include "node_jobs.h"
 
 static void request_end(struct outside *outside, struct fl_nodes *training, uint32_t node, enum round_wait wait)

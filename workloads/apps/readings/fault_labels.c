@@ -1,7 +1,11 @@
 /* The keys `fault_labels` and `faulty_sources`, which say which reports of a table were faulty.
  *
  * The result is one flag for each report. Only the measurements of detection read these flags, so no label can change a
- * score or a decision. A label that is misread would silently change all these measurements, so doubts are errors. */
+ * score or a decision. A label that is misread would silently change all these measurements, so doubts are errors.
+ *
+ * A label belongs to its reading. It is ignored if the reading is missing, or is replaced by a later one of the same
+ * item or window. A reading that `max_age` reuses counts once for each item, and a vector is faulty if any of its
+ * readings is. */
 #include "source_reader.h"
 
 #include "base/text_wrap.h"

@@ -1,4 +1,7 @@
-/* Recognises columns with labels of faults, and finds the sources to which their headings refer. */
+/* Recognises columns with labels of faults, and finds the sources to which their headings refer.
+ *
+ * If `sources` is not set, a column that looks like labels is not taken for a source, even if `fault_labels` does
+ * not list it. Such a column has names or small whole numbers, and a word such as `label` or `fault` in its heading. */
 #include "source_reader.h"
 
 #include "workloads/readings_outline.h"

@@ -1,5 +1,11 @@
 /* The key `vector`: joins consecutive rows of a table of sources to items whose values are vectors. A source reports a
- * vector if it has any of its numbers; the others are gaps (items/vector_gaps.h). */
+ * vector if it has any of its numbers; the others are gaps (items/vector_gaps.h).
+ *
+ * The metrics `row_mae` (the mean absolute error of the coordinates) and `accuracy` leave out coordinates that are
+ * in no accepted report, or that a tie leaves without a value.
+ *
+ * A source may report a standard deviation with each value. If `workload.vector` joins such rows into a vector, a
+ * defence that works on whole vectors receives the root mean square of these standard deviations. */
 #include "readings.h"
 
 #include "base/sort_order.h"
