@@ -69,7 +69,7 @@ const struct attack attack_equivocate = {
 	.plugin = {PLUGIN("equivocate", equivocate_params, struct attack_split),
 		.summary = "sends conflicting proposals to different groups of validators, and sends each group votes for "
 				   "the proposal that this group received",
-		.finish = split_finish},
+		.finish = split_finish, .facts = "allows replays"},
 	.knows = "the identity of all validators. The first group gets the true batch. The other groups get the same "
 			 "transactions in another order. If there is only one transaction, they get another waiting transaction "
 			 "or an empty batch. The attacker can sign only with its own key",
@@ -89,7 +89,7 @@ static const struct param lying_leader_params[] = {
 const struct attack attack_lying_leader = {
 	.plugin = {PLUGIN("lying-leader", lying_leader_params, struct attack_split),
 		.summary = "sends conflicting log entries to different followers while it is the leader",
-		.finish = split_finish},
+		.finish = split_finish, .facts = "allows replays"},
 	.knows = "the identity of all validators. Followers cannot detect the attack, because no message between "
 			 "followers identifies a batch. The conflicting entries are made as in `equivocate`",
 	.tamper = equivocate_tamper,
@@ -118,7 +118,7 @@ const struct attack attack_collude = {
 	.plugin = {PLUGIN("collude", collude_params, struct attack_split),
 		.summary = "helps an equivocating leader: it sends each validator a vote for whichever proposal that "
 				   "validator received",
-		.finish = split_finish},
+		.finish = split_finish, .facts = "allows replays"},
 	.knows = "all messages of the validators that equivocate. If none does, the attacker follows the protocol",
 	.tamper = collude_tamper,
 	.needs = collude_needs,
@@ -139,7 +139,7 @@ const struct attack attack_double_vote = {
 	.plugin = {PLUGIN("double-vote", attack_who_params, struct attack_who),
 		.summary = "casts conflicting votes: in PBFT it also votes for a second batch, and in Raft it votes for "
 				   "every candidate",
-		.finish = attack_nodes_finish},
+		.finish = attack_nodes_finish, .facts = "allows replays"},
 	.knows = "its own votes. The second vote is for another version of the batch if an equivocator has made one, else "
 			 "for an unknown batch. Both votes go to the same validators",
 	.tamper = double_vote_tamper,

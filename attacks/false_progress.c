@@ -25,7 +25,8 @@ static const struct param false_ack_params[] = {
 
 const struct attack attack_false_ack = {
 	.plugin = {PLUGIN("false-ack", false_ack_params, struct attack_false_ack),
-		.summary = "acknowledges log entries that it has not received or has refused", .finish = attack_nodes_finish},
+		.summary = "acknowledges log entries that it has not received or has refused", .finish = attack_nodes_finish,
+		.facts = "allows replays"},
 	.knows = "its own log. The leader counts the false acknowledgements, and may commit entries that few servers have "
 			 "stored. If that leader then fails, committed entries can be lost",
 	.tamper = false_ack_tamper,
@@ -56,7 +57,7 @@ static const struct param inflate_params[] = {
 const struct attack attack_inflate_term = {
 	.plugin = {PLUGIN("inflate-term", inflate_params, struct attack_inflate),
 		.summary = "claims a higher term number than its real one in all its messages to validators",
-		.finish = attack_nodes_finish},
+		.finish = attack_nodes_finish, .facts = "allows replays"},
 	.knows = "its own term. Receivers adopt the higher term, and a leader that receives a higher term steps down",
 	.tamper = inflate_tamper,
 	.needs = inflate_needs,

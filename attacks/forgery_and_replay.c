@@ -57,7 +57,7 @@ const struct attack attack_forge_certificate = {
 	.plugin = {PLUGIN("forge-certificate", forge_certificate_params, struct attack_forge),
 		.summary = "attaches forged certificates to its view-change, new-view, checkpoint and state-transfer "
 				   "messages",
-		.finish = attack_nodes_finish},
+		.finish = attack_nodes_finish, .facts = "allows replays"},
 	.knows = "the message formats. The attacker does not have others' keys, so receivers reject the forged "
 			 "certificates (KPI `refused`). A forged checkpoint carries only the attacker's own vote",
 	.tamper = forge_tamper,
@@ -111,7 +111,7 @@ static const struct param bend_params[] = {
 const struct attack attack_bend_certificate = {
 	.plugin = {PLUGIN("bend-certificate", bend_params, struct attack_bend_certificate),
 		.summary = "sends incomplete or outdated certificates in view changes, new views and proposals",
-		.finish = bend_finish},
+		.finish = bend_finish, .facts = "allows replays"},
 	.knows = "the valid signed messages that it has received. Receivers cannot detect that it leaves some of them out",
 	.tamper = bend_tamper,
 	.needs = bend_needs,
@@ -164,7 +164,7 @@ static const struct param campaign_params[] = {
 const struct attack attack_campaign = {
 	.plugin = {PLUGIN("campaign", campaign_params, struct attack_campaign),
 		.summary = "keeps requesting a view change, although the current leader is working correctly",
-		.finish = attack_nodes_finish},
+		.finish = attack_nodes_finish, .facts = "allows replays"},
 	.knows =
 		"its own view. An honest validator could send the same requests, but would then stop voting in the view "
 		"that it asks to leave. The attacker keeps voting, so that more attackers than the protocol tolerates can also "
@@ -216,7 +216,7 @@ static const struct param replay_params[] = {
 const struct attack attack_replay = {
 	.plugin = {PLUGIN("replay", replay_params, struct attack_replay),
 		.summary = "replays its own old messages to the validators that originally received them",
-		.finish = attack_nodes_finish},
+		.finish = attack_nodes_finish, .facts = "allows replays"},
 	.knows = "the last 256 messages that it has sent, which it can resend but not change",
 	.tamper = replay_tamper,
 	.memory_size = sizeof(struct replay_memory),

@@ -14,7 +14,7 @@ const struct attack attack_silent = {
 	.plugin = {PLUGIN("silent", attack_who_params, struct attack_who),
 		.summary = "sends no messages at all, not even to its own client, but still receives and processes "
 				   "everything",
-		.finish = attack_nodes_finish},
+		.finish = attack_nodes_finish, .facts = "allows replays"},
 	.knows =
 		"its own state. Other validators cannot distinguish it from a crashed node, but the results treat it as running",
 	.tamper = silent_tamper,
@@ -30,7 +30,7 @@ NEEDS(withhold_needs, NEEDS_VOTES);
 
 const struct attack attack_withhold = {
 	.plugin = {PLUGIN("withhold", attack_who_params, struct attack_who),
-		.summary = "follows the protocol but never votes", .finish = attack_nodes_finish},
+		.summary = "follows the protocol but never votes", .finish = attack_nodes_finish, .facts = "allows replays"},
 	.knows = "its own messages. It proposes and forwards correctly, so that nobody suspects it as a leader",
 	.tamper = withhold_tamper,
 	.needs = withhold_needs,
@@ -113,7 +113,8 @@ static const struct param selective_params[] = {
 
 const struct attack attack_selective = {
 	.plugin = {PLUGIN("selective", selective_params, struct attack_selective),
-		.summary = "sends its messages to only some of the validators", .finish = selective_finish},
+		.summary = "sends its messages to only some of the validators", .finish = selective_finish,
+		.facts = "allows replays"},
 	.knows = "the identity of all validators. All messages that it sends are correct",
 	.tamper = selective_tamper,
 };
@@ -144,7 +145,7 @@ const struct attack attack_bad_macs = {
 	.plugin = {PLUGIN("bad-macs", bad_macs_params, struct attack_selective),
 		.summary = "sends messages whose MACs are valid for some receivers only; the other receivers reject these "
 				   "messages",
-		.finish = selective_finish},
+		.finish = selective_finish, .facts = "allows replays"},
 	.knows = "the identity of all validators. The content of its messages is correct. Signed messages (view changes, "
 			 "new views) are valid for all",
 	.tamper = bad_macs_tamper,
@@ -185,7 +186,7 @@ const struct attack attack_slow_primary = {
 	.plugin = {PLUGIN("slow-primary", slow_primary_params, struct attack_slow_primary),
 		.summary = "delays its proposals by slightly less than the timeout, so that it remains "
 				   "the leader",
-		.finish = attack_nodes_finish},
+		.finish = attack_nodes_finish, .facts = "allows replays"},
 	.knows = "the timeout for leaders and the network's delays. It sends all other messages in time",
 	.tamper = slow_tamper,
 	.needs = slow_needs,

@@ -84,7 +84,7 @@ const struct attack attack_censor = {
 	.plugin = {PLUGIN("censor", censor_params, struct attack_censor),
 		.summary = "ignores all transactions from certain clients or about one item, so that they must wait for "
 				   "another proposer",
-		.finish = censor_finish},
+		.finish = censor_finish, .facts = "allows replays"},
 	.knows = "the client and the item of each transaction. The attacker does not propose or forward censored "
 			 "transactions, but votes for others' proposals that contain them",
 	.ignores = censor_ignores,

@@ -27,7 +27,7 @@ static const struct param crash_prone_params[] = {
 
 const struct attack attack_crash_prone = {
 	.plugin = {PLUGIN("crash-prone", crash_prone_params, struct attack_crash_prone),
-		.summary = "crashes and restarts at random times", .finish = attack_nodes_finish},
+		.summary = "crashes and restarts at random times", .finish = attack_nodes_finish, .facts = "allows replays"},
 	.knows = "nothing. The node sends no false messages and counts as honest. Each crash loses all data that is not "
 			 "on stable storage",
 	.pauses = crash_prone_pauses,

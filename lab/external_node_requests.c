@@ -1,4 +1,5 @@
 #include "external_node_requests.h"
+#include "measure/final_wait.h"
 #include "lab.h"
 #include "environment.h"
 #include "replicas.h"
@@ -68,9 +69,10 @@ bool external_wants_links(const struct node *node)
 /* Messages that reach a crashed node or that an attacker withholds are not counted. */
 static bool may_have_lost_messages(const struct world *world)
 {
-	bool lost = world->lost + world->cut + world->corrupted > 0;
+	const struct traffic_counts counts = traffic_counts(world->host);
+	bool lost = counts.lost + counts.cut + counts.corrupted > 0;
 	for (uint32_t i = 0; !lost && i < world->n_validators; i++) {
-		lost = world->ports[i].n_downs > 0 || world->nodes[i].byzantine;
+		lost = world->nodes[i].n_downs > 0 || world->nodes[i].byzantine;
 	}
 	return lost;
 }

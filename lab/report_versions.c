@@ -135,6 +135,7 @@ static const struct family *add_family(struct lab *lab, uint32_t item, const str
 	for (uint32_t audience = 0; audience < n; audience++) {
 		assert(all[audience].like <= audience);
 		family->by_audience[audience] = family->by_audience[all[audience].like];
+		tape_note(&lab->world, family->by_audience[audience]); /* a leader that equivocates exchanges them */
 	}
 	return family;
 }

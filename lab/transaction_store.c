@@ -49,7 +49,9 @@ transaction_id transaction_new(const struct outside *from, uint32_t item, const 
 		.flags = (uint8_t)(flags | (from == lab->treasury ? TRANSACTION_TREASURY : 0)),
 	};
 	transaction->command.number = id;
+	tape_note(&lab->world, item); /* attackers look for other transactions and their items */
 	transactions->any_own |= own;
+	lab->world.all_valid &= !own;
 	transactions->any_recurs |= (flags & COMMAND_RECURS) != 0;
 	return id;
 }

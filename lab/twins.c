@@ -46,11 +46,11 @@ static void swap_twins(struct lab *lab, struct node *node, struct twin *twin)
 {
 	struct replica *replica = replica_of(lab, node->id);
 	struct twin first = {
-		.state = node->state, .stream = node->stream, .replica = *replica, .n_multicasts = node->n_multicasts};
+		.state = node->state, .stream = node->stream, .replica = *replica, .n_multicasts = node->traffic->n_multicasts};
 	node->state = twin->state;
 	node->stream = twin->stream;
 	*replica = twin->replica;
-	node->n_multicasts = twin->n_multicasts;
+	node->traffic->n_multicasts = twin->n_multicasts;
 	twin->state = first.state;
 	twin->stream = first.stream;
 	twin->replica = first.replica;
@@ -71,8 +71,8 @@ static void begin_twin(struct lab *lab, struct node *node, struct twins *twins, 
 	if (which == 1) {
 		swap_twins(lab, node, &twins->second);
 		twins->before.depart = lab->world.ports[node->id].depart;
-		twins->before.egress_until = node->egress_until;
-		twins->before.busy_ns = node->busy_ns;
+		twins->before.egress_until = node->traffic->egress_until;
+		twins->before.busy_ns = node->traffic->busy_ns;
 	}
 }
 
@@ -83,8 +83,8 @@ static void end_twin(struct lab *lab, struct node *node, struct twins *twins)
 	}
 	if (twins->current == 1 && lab->world.now < twins->common->from_ns) { /* until the attack, it only keeps up */
 		lab->world.ports[node->id].depart = twins->before.depart;
-		node->egress_until = twins->before.egress_until;
-		node->busy_ns = twins->before.busy_ns;
+		node->traffic->egress_until = twins->before.egress_until;
+		node->traffic->busy_ns = twins->before.busy_ns;
 	}
 	sim_time *wanted = twins->current == 1 ? twins->second.wanted_at : twins->wanted_at;
 	for (unsigned t = 0; t < NODE_TIMER_CLIENT; t++) {

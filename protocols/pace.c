@@ -38,11 +38,11 @@ sim_time pace_gap_ns(struct node *node, struct pace *pace, const struct pace_cos
 		double n = (double)(n_executed - pace->instances);
 		sim_time past_ns = now - pace->measured_at, busy_ns = node_busy_ns(node);
 		pace->work_share = share(pace->work_share, busy_ns - pace->busy_ns, n * (double)cost->work_ns, past_ns);
-		pace->wire_share = share(
-			pace->wire_share, node_wire_ns(node, node->bytes_sent - pace->bytes), n * (double)wire_ns, past_ns);
+		pace->wire_share = share(pace->wire_share, node_wire_ns(node, node->traffic->bytes_sent - pace->bytes),
+			n * (double)wire_ns, past_ns);
 		pace->measured_at = now;
 		pace->busy_ns = busy_ns;
-		pace->bytes = node->bytes_sent;
+		pace->bytes = node->traffic->bytes_sent;
 		pace->instances = n_executed;
 	}
 	sim_time work = gap(cost->work_ns, pace->work_share);

@@ -2,7 +2,12 @@
 #include "engine/transport.h"
 #include "kpis.h"
 
-KPI_IS(connection_busy, transport_busy_share(&run->lab->world))
+static double connection_busy(const struct measured *run)
+{
+	double share;
+	FROM_TRAFFIC(&run->lab->world, 0, share, transport_busy_share(&run->lab->world));
+	return share;
+}
 
 const struct kpi_table connection_kpis = {
 	.kpis =

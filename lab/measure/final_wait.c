@@ -6,40 +6,60 @@
 #include "watch/watch.h"
 #include "transaction_store.h"
 
+static struct spent_by spent_so_far(const struct world *world, uint32_t validator)
+{
+	const struct node_traffic *traffic = world->nodes[validator].traffic;
+	return (struct spent_by){traffic->messages_sent, traffic->bytes_sent, world_busy_ns(world, validator),
+		world_busy_share(world, validator), world_card_busy_share(world, validator)};
+}
+
 struct spent_by spent_by(const struct lab *lab, uint32_t validator)
 {
-	const struct world *world = &lab->world;
-	assert(validator < world->n_validators);
-	if (lab->measure->spent.counts) {
+	assert(validator < lab->world.n_validators);
+	if (lab->measure->spent.is_final) {
 		return lab->measure->spent.by[validator];
 	}
-	return (struct spent_by){world->nodes[validator].messages_sent, world->nodes[validator].bytes_sent,
-		world_busy_ns(world, validator), world_busy_share(world, validator), world_card_busy_share(world, validator)};
+	struct spent_by spent;
+	FROM_TRAFFIC(&lab->world, validator, spent, spent_so_far(&lab->world, validator));
+	return spent;
+}
+
+struct traffic_counts traffic_counts(const struct lab *lab)
+{
+	if (lab->measure->spent.is_final) {
+		return lab->measure->spent.traffic;
+	}
+	struct traffic_counts counts;
+	FROM_TRAFFIC(&lab->world, 0, counts, lab->world.traffic->counts);
+	return counts;
+}
+
+static void note_traffic(const struct lab *lab, struct spent *spent)
+{
+	if (spent->by == NULL) {
+		spent->by = memory_zeroed(lab->world.n_validators, sizeof(*spent->by));
+	}
+	spent->traffic = traffic_counts(lab);
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		spent->by[i] = spent_by(lab, i);
+	}
 }
 
 void final_wait_may_begin(struct lab *lab)
 {
 	const struct world *world = &lab->world;
 	struct spent *spent = &lab->measure->spent;
-	struct spent_by *by = spent->by;
-	if (by == NULL) {
-		by = memory_zeroed(world->n_validators, sizeof(*by));
-	} else if (lab->ending.phase != PHASE_DRAINING && world->events - spent->events < world->n_validators) {
+	if (spent->by != NULL && lab->ending.phase != PHASE_DRAINING &&
+		world->events - spent->events < world->n_validators) {
 		return;
 	}
 	const struct terms *terms = &lab->watch->terms;
-	*spent = (struct spent){world->events, lab->watch->n_committed, .lost = world->lost, .cut = world->cut,
-		.corrupted = world->corrupted, .duplicated = world->duplicated, .unlinked = world->unlinked,
-		.refused = world->refused, .by = by, .n_transactions = lab->transactions->n,
-		.n_commits = lab->measure->commits.n, .proposer_commits = lab->measure->proposer_commits,
-		.first_block = lab->measure->first_block, .last_block = lab->measure->last_block,
-		.n_leader_changes = terms->n_changes, .n_elections = terms->n_elections,
+	*spent = (struct spent){world->events, lab->watch->n_committed, .by = spent->by,
+		.n_transactions = lab->transactions->n, .n_commits = lab->measure->commits.n,
+		.proposer_commits = lab->measure->proposer_commits, .first_block = lab->measure->first_block,
+		.last_block = lab->measure->last_block, .n_leader_changes = terms->n_changes, .n_elections = terms->n_elections,
 		.n_split_votes = terms->n_elections > 0 ? terms_split(terms) : 0};
-	memcpy(spent->messages, world->messages, sizeof(spent->messages));
-	memcpy(spent->bytes, world->bytes, sizeof(spent->bytes));
-	for (uint32_t i = 0; i < world->n_validators; i++) {
-		by[i] = spent_by(lab, i);
-	}
+	note_traffic(lab, spent);
 }
 
 sim_time final_wait_load_end(const struct lab *lab)
@@ -54,12 +74,15 @@ sim_time final_wait_load_end(const struct lab *lab)
 
 void final_wait_discount(struct lab *lab)
 {
-	struct world *world = &lab->world;
 	struct spent *spent = &lab->measure->spent;
 	const bool has_laggard = lab->ending.phase == PHASE_DRAINING && lab->ending.quiet_until != SIM_NEVER;
 	/* Without further events, the work has ended by itself. */
-	spent->counts = spent->by != NULL && !queue_is_empty(&world->queue) &&
+	spent->counts = spent->by != NULL && !world_is_quiet(&lab->world) &&
 		(has_laggard || final_wait_load_end(lab) != SIM_NEVER);
+	if (!spent->counts) {
+		note_traffic(lab, spent);
+	}
+	spent->is_final = true;
 	if (!spent->counts) {
 		return;
 	}
@@ -70,18 +93,6 @@ void final_wait_discount(struct lab *lab)
 	}
 	lab->measure->first_block = spent->first_block;
 	lab->measure->last_block = spent->last_block;
-	memcpy(world->messages, spent->messages, sizeof(spent->messages));
-	memcpy(world->bytes, spent->bytes, sizeof(spent->bytes));
-	world->lost = spent->lost;
-	world->cut = spent->cut;
-	world->corrupted = spent->corrupted;
-	world->duplicated = spent->duplicated;
-	world->unlinked = spent->unlinked;
-	world->refused = spent->refused;
-	for (uint32_t i = 0; i < world->n_validators; i++) {
-		world->nodes[i].messages_sent = spent->by[i].messages;
-		world->nodes[i].bytes_sent = spent->by[i].bytes;
-	}
 }
 
 void final_wait_notes(const struct lab *lab)

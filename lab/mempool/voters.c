@@ -95,7 +95,7 @@ static bool is_complete(struct held_message *held)
 
 static bool is_lost_in_crash(const struct world *world, const struct held_message *held)
 {
-	return held->n_downs != world->ports[held->validator].n_downs;
+	return held->n_downs != world->nodes[held->validator].n_downs;
 }
 
 static void remove_held(struct voters *voters, struct held_message *held)
@@ -167,7 +167,7 @@ bool voter_holds_back(struct lab *lab, struct node *node, const struct message *
 		.n_missing = held->n_missing,
 		.capacity = held->capacity,
 		.validator = node->id,
-		.n_downs = lab->world.ports[node->id].n_downs,
+		.n_downs = lab->world.nodes[node->id].n_downs,
 		.number = ++voters->n_numbered,
 		.generation = voters->generation};
 	voters->n_held[held->generation]++;

@@ -28,8 +28,8 @@ static bool lacks_memory(const struct lab *lab, uint32_t validator)
 	if (!world->nodes[validator].alive || faults_keep_down(&lab->scenario->faults, validator)) {
 		return true;
 	}
-	if (world->n_recovered != NULL) {
-		return world->n_recovered[validator] != world->ports[validator].n_downs;
+	if (world->traffic->n_recovered != NULL) {
+		return world->traffic->n_recovered[validator] != world->nodes[validator].n_downs;
 	}
 	return watch_reached(lab, validator) < lab->watch->reported[validator].recovers_with;
 }

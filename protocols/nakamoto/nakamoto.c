@@ -279,7 +279,7 @@ static void confirm_request(struct node *node, const struct message *request)
 		receipt->instance = request->instance;
 		receipt->extra = node->id;
 		node_send(node, request->from, receipt);
-		node->n_multicasts--; /* later messages keep the random delays that they have without confirmations */
+		node->traffic->n_multicasts--; /* later messages keep the random delays that they have without confirmations */
 	}
 }
 

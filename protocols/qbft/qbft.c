@@ -113,7 +113,7 @@ static struct protocol_theory theory(const void *settings, uint32_t n_validators
 const struct protocol protocol_qbft = {
 	.plugin = {PLUGIN("qbft", params, struct qbft_settings),
 		.summary = "QBFT, the Istanbul BFT consensus algorithm (Moniz, arXiv 2002.03613)", .finish = finish,
-		.facts = "promises totality, adds retransmission"},
+		.facts = "promises totality, adds retransmission, allows replays"},
 	ROUNDS_PROTOCOL,
 	.state_size = sizeof(struct qbft),
 	.message_names = qbft_message_names,

@@ -349,7 +349,8 @@ static struct protocol_theory theory(const void *settings, uint32_t n_validators
 
 const struct protocol protocol_raft = {
 	.plugin = {PLUGIN("raft", raft_params, struct raft_settings),
-		.summary = "Raft (Ongaro, Ousterhout, USENIX ATC 2014)", .finish = raft_finish, .facts = "promises totality"},
+		.summary = "Raft (Ongaro, Ousterhout, USENIX ATC 2014)", .finish = raft_finish,
+		.facts = "promises totality, allows replays"},
 	.ordered = true,
 	.leader_based = true,
 	.stores = stores,

@@ -124,7 +124,7 @@ static struct protocol_theory theory(const void *settings, uint32_t n_validators
 const struct protocol protocol_tendermint = {
 	.plugin = {PLUGIN("tendermint", params, struct tendermint_settings),
 		.summary = "Tendermint (Buchman, Kwon, Milosevic, arXiv 1807.04938), with voting power", .finish = finish,
-		.facts = "promises totality, adds retransmission"},
+		.facts = "promises totality, adds retransmission, allows replays"},
 	ROUNDS_PROTOCOL,
 	.state_size = sizeof(struct tendermint),
 	.message_names = tendermint_message_names,

@@ -16,7 +16,7 @@
 static __attribute__((noinline)) void drop_old_gaps(struct world *world, struct card *card, sim_time now_ns)
 {
 	uint32_t n_old = 0;
-	while (n_old < card->n_gaps && card->gaps[n_old].until_ns <= now_ns - world->longest_wire_ns) {
+	while (n_old < card->n_gaps && card->gaps[n_old].until_ns <= now_ns - world->traffic->longest_wire_ns) {
 		n_old++;
 	}
 	const struct card_gap *old = card->gaps;
@@ -63,7 +63,7 @@ static inline __attribute__((always_inline)) sim_time book(
 
 sim_time card_receive(struct world *world, struct node *node, sim_time first_ns, sim_time last_ns, sim_time takes_ns)
 {
-	return book(world, &world->cards[node->id], &node->ingress_until, first_ns, last_ns, takes_ns);
+	return book(world, &world->cards[node->id], &node->traffic->ingress_until, first_ns, last_ns, takes_ns);
 }
 
 sim_time card_book(struct world *world, struct card *card, sim_time *until_ns, sim_time first_ns, sim_time takes_ns)

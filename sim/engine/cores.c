@@ -36,11 +36,11 @@ static sim_time *first_free_at(struct cores *cores, sim_time now_ns)
 
 sim_time cores_free_at(struct cores *cores, const struct node *node)
 {
-	sim_time now = node->world->now, own_ns = node->busy_ns - cores->own_busy_ns;
+	sim_time now = node->world->now, own_ns = node->traffic->busy_ns - cores->own_busy_ns;
 	if (own_ns > 0) {
 		sim_time *core = first_free_at(cores, now);
 		*core = sim_time_add(*core, own_ns);
-		cores->own_busy_ns = node->busy_ns;
+		cores->own_busy_ns = node->traffic->busy_ns;
 	}
 	sim_time free_at = *first_free_at(cores, now);
 	return free_at > now ? free_at : now;
@@ -90,7 +90,7 @@ void cores_stop(struct cores *cores, const struct node *node)
 		cores->free_at[i] = now;
 	}
 	cores->busy_ns = later_of(cores->busy_ns, 0); /* the time that was left may include the protocol's own work */
-	cores->own_busy_ns = node->busy_ns;
+	cores->own_busy_ns = node->traffic->busy_ns;
 }
 
 static sim_time executor_busy_ns(const struct world *world, uint32_t node)
@@ -103,17 +103,17 @@ static double models_busy_ns(const struct world *world, uint32_t node)
 	return model_work_spent_ns(world, node, WORK_DECISION) + model_work_spent_ns(world, node, WORK_PREDICTION);
 }
 
-sim_time world_protocol_busy_ns(const struct world *world, uint32_t validator)
+static sim_time protocol_busy_ns(const struct world *world, uint32_t validator)
 {
 	const struct cores *cores = world->ports[validator].cores;
-	return sim_time_add(world->nodes[validator].busy_ns, cores == NULL ? 0 : cores->busy_ns);
+	return sim_time_add(world->nodes[validator].traffic->busy_ns, cores == NULL ? 0 : cores->busy_ns);
 }
 
-sim_time world_busy_ns(const struct world *world, uint32_t node)
+static sim_time busy_ns(const struct world *world, uint32_t node)
 {
 	sim_time beside_ns = sim_time_add(executor_busy_ns(world, node), workers_use(world, node).busy_ns);
 	beside_ns = sim_time_add(beside_ns, delay_of(models_busy_ns(world, node)));
-	return sim_time_add(world_protocol_busy_ns(world, node), beside_ns);
+	return sim_time_add(protocol_busy_ns(world, node), beside_ns);
 }
 
 /* Work that is still outstanding at the end can make the busy time longer than the run. */
@@ -123,21 +123,34 @@ double busier_share(const struct world *world, double a_ns, double b_ns)
 	return busy_ns < past_ns ? busy_ns / past_ns : past_ns > 0;
 }
 
-double world_busy_share(const struct world *world, uint32_t node)
+static double busy_share(const struct world *world, uint32_t node)
 {
 	const struct cores *cores = world->ports[node].cores;
-	sim_time own_ns = world->nodes[node].busy_ns;
+	sim_time own_ns = world->nodes[node].traffic->busy_ns;
 	sim_time thread_ns = later_of(own_ns, later_of(executor_busy_ns(world, node), workers_use(world, node).thread_ns));
 	const double shared_ns = models_busy_ns(world, node) + (double)own_ns;
 	return busier_share(
 		world, (double)thread_ns, cores == NULL ? shared_ns : ((double)cores->busy_ns + shared_ns) / cores->n);
 }
 
-double world_card_busy_share(const struct world *world, uint32_t node)
+static double card_busy_share(const struct world *world, uint32_t node)
 {
 	const struct workers_use workers = workers_use(world, node);
 	double sent_ns = world->ports[node].costs->ns_per_byte *
-		(double)(world->nodes[node].bytes_sent - workers.bytes_sent);
+		(double)(world->nodes[node].traffic->bytes_sent - workers.bytes_sent);
 	sim_time received_ns = world->cards != NULL ? world->cards[node].received_ns : 0;
 	return busier_share(world, sent_ns, (double)later_of(received_ns, workers.card_ns));
 }
+
+#define FOR_HOST(type, name) \
+	type world_##name(const struct world *world, uint32_t node) \
+	{ \
+		type result; \
+		FROM_TRAFFIC(world, node, result, name(world, node)); \
+		return result; \
+	}
+
+FOR_HOST(sim_time, protocol_busy_ns)
+FOR_HOST(sim_time, busy_ns)
+FOR_HOST(double, busy_share)
+FOR_HOST(double, card_busy_share)

@@ -20,6 +20,9 @@ void digest_finish(struct digest *digest)
 
 void digest_flush(struct digest *digest)
 {
+	if (digest->before_flush != NULL) {
+		digest->before_flush(digest);
+	}
 	XXH3_128bits_update(digest->state, digest->records, digest->n * sizeof(digest->records[0]));
 	digest->n = 0;
 }

@@ -16,7 +16,7 @@ static void send_executed(struct world *world, void *context, uint64_t to)
 {
 	struct packet *packet = context;
 	struct node *node = &world->nodes[packet->message.from];
-	if (packet->message.number != world->ports[node->id].n_downs) {
+	if (packet->message.number != world->nodes[node->id].n_downs) {
 		packet->remaining = 1;
 		packet_release(world, packet->next_free, packet);
 	} else if (!world_defer(world, node->id, send_executed, packet, to)) {
@@ -28,6 +28,6 @@ void world_send_executed(struct node *node, uint32_t to, struct message *message
 {
 	struct world *world = node->world;
 	assert(node->id < world->n_validators);
-	message->number = world->ports[node->id].n_downs;
+	message->number = world->nodes[node->id].n_downs;
 	world_call_at(world, world->executors[node->id].until_ns, send_executed, message, to);
 }

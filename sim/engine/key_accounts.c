@@ -1,12 +1,19 @@
 /* See engine/key_accounts.h. A handler's messages are the growth of the world's counts while its account is open. */
-#include "engine/world.h"
+#include "tape_inner.h"
 
-static uint64_t n_messages(const struct world *world)
+static uint64_t count_messages(const struct world *world)
 {
 	uint64_t n = 0;
 	for (size_t i = 0; i < CLASS_N; i++) {
-		n += world->messages[i];
+		n += world->traffic->counts.messages[i];
 	}
+	return n;
+}
+
+static uint64_t n_messages(const struct world *world)
+{
+	uint64_t n;
+	FROM_TRAFFIC(world, 0, n, count_messages(world));
 	return n;
 }
 
@@ -22,8 +29,23 @@ static void count_expiry(struct world *world)
 	account->waited_ns = world->accounts.open_waited_ns;
 }
 
+/* The accounts belong to the host, so the traffic reaches them through the tape. */
+static void close_on_host(struct world *world, void *unused, uint64_t argument)
+{
+	key_accounts_close(world);
+}
+
+static void expire_on_host(struct world *world, void *timer, uint64_t waited_ns)
+{
+	world_timer_expires(world, timer, (sim_time)waited_ns);
+}
+
 void key_accounts_close(struct world *world)
 {
+	if (world->side == TAPE_TRAFFIC) {
+		recorder_call_host(world, close_on_host, NULL, 0);
+		return;
+	}
 	struct key_account *account = world->accounts.open;
 	assert(account != NULL);
 	const uint64_t n_sent = n_messages(world) - world->accounts.n_messages_before;
@@ -51,6 +73,10 @@ static struct key_account *account_of(struct world *world, const struct timer_ki
 
 void world_timer_expires(struct world *world, const struct timer_kind *timer, sim_time waited_ns)
 {
+	if (world->side == TAPE_TRAFFIC) {
+		recorder_call_host(world, expire_on_host, timer, (uint64_t)waited_ns);
+		return;
+	}
 	if (world->accounts.open != NULL) {
 		key_accounts_close(world);
 	}

@@ -115,7 +115,7 @@ void world_note_flights(const struct world *world, struct flights *flights)
 	if (world->gossip != NULL) {
 		gossip_note(world->gossip);
 	}
-	for (uint32_t i = 0; i < world->n_packets_used; i++) {
+	for (uint32_t i = 0; i < world->traffic->n_packets_used; i++) {
 		const struct packet *packet = packet_at(world, i);
 		if (packet->remaining == 0) {
 			continue;

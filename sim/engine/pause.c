@@ -107,7 +107,7 @@ void pause_crash(struct world *world, uint32_t whom)
 	for (size_t i = 0; i < inbox->n; i++) {
 		uint64_t handle = inbox->handles[i];
 		if (handle_kind(handle) == EVENT_CALL) {
-			call_give_back(world, handle_which(handle));
+			call_pool_take(&world->traffic->calls, handle_which(handle));
 		} else if (handle_kind(handle) != EVENT_TIMER) {
 			uint32_t index = handle_which(handle);
 			struct packet *packet = packet_at(world, index);

@@ -62,6 +62,6 @@ struct random_stream node_beacon(const struct node *node, uint64_t round)
 
 void node_refuse(struct node *node, const char *phrase)
 {
-	node->world->refused++;
+	node->world->traffic->counts.refused++;
 	node_log(node, phrase);
 }

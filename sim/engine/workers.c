@@ -115,10 +115,10 @@ void worker_arrive(struct world *world, uint32_t whom, uint32_t index)
 	if (net_takes(world, whom, index)) {
 		return;
 	}
-	packet->next_free = world->ports[whom].n_downs & DOWNS_MASK;
+	packet->next_free = world->nodes[whom].n_downs & DOWNS_MASK;
 	if (whom < world->n_validators) {
-		queue_push(
-			&world->queue, received_at(world, whom, &packet->message), handle_make(EVENT_WORKER_HANDLE, whom, index));
+		queue_push(&world->traffic->queue, received_at(world, whom, &packet->message),
+			handle_make(EVENT_WORKER_HANDLE, whom, index));
 	} else {
 		worker_handle(world, whom, index);
 	}
@@ -126,7 +126,7 @@ void worker_arrive(struct world *world, uint32_t whom, uint32_t index)
 
 void worker_handle(struct world *world, uint32_t whom, uint32_t index)
 {
-	if (packet_at(world, index)->next_free != (world->ports[whom].n_downs & DOWNS_MASK)) {
+	if (packet_at(world, index)->next_free != (world->nodes[whom].n_downs & DOWNS_MASK)) {
 		net_lose(world, whom, index);
 	} else if (!world_keeps(world, EVENT_WORKER_HANDLE, whom, index)) {
 		net_give_to(world, whom, index, world->workers->receive);

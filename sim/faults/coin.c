@@ -13,10 +13,10 @@ struct coins {
 
 static struct coins *coins_of(struct world *world)
 {
-	if (world->coins == NULL) {
-		world->coins = arena_new(&world->arena, struct coins);
+	if (world->traffic->coins == NULL) {
+		world->traffic->coins = arena_new(&world->arena, struct coins);
 	}
-	return world->coins;
+	return world->traffic->coins;
 }
 
 void fault_watch_coins(struct world *world, struct coin_watcher *watcher)
@@ -37,7 +37,7 @@ static uint64_t name_of(const struct node *node, uint64_t number)
 
 bool node_coin_is_revealed(const struct node *node, uint64_t number)
 {
-	const struct coins *coins = node->world->coins;
+	const struct coins *coins = node->world->traffic->coins;
 	for (uint64_t age = 1; coins != NULL && age <= coins->n && age <= COINS_KEPT; age++) {
 		if (coins->numbers[(coins->n - age) % COINS_KEPT] == name_of(node, number)) {
 			return true;

@@ -216,7 +216,7 @@ static void partition_draw(struct drawing *drawing)
 const struct fault fault_partition = {
 	.plugin = {PLUGIN("partition", partition_params, struct fault_partition),
 		.summary = "splits the network, so that validators can reach only the members of their own group",
-		.finish = partition_finish, .facts = "loses messages, works in meshes"},
+		.finish = partition_finish, .facts = "loses messages, works in meshes, allows replays"},
 	.schedule = partition_schedule,
 	.draw = partition_draw,
 	.idle_reason = "no message was sent from one group to another",
@@ -300,7 +300,7 @@ static void cut_draw(struct drawing *drawing)
 const struct fault fault_cut = {
 	.plugin = {PLUGIN("cut", cut_params, struct fault_cut),
 		.summary = "all messages from some validators to others are lost, in one direction", .finish = cut_finish,
-		.facts = "loses messages, works in meshes"},
+		.facts = "loses messages, works in meshes, allows replays"},
 	.schedule = cut_schedule,
 	.draw = cut_draw,
 	.idle_reason = "no message was sent over its links",
@@ -403,7 +403,7 @@ static void flap_draw(struct drawing *drawing)
 
 const struct fault fault_flap = {
 	.plugin = {PLUGIN("flap", flap_params, struct fault_flap), .summary = "links go down and up repeatedly",
-		.finish = flap_finish, .facts = "loses messages, works in meshes"},
+		.finish = flap_finish, .facts = "loses messages, works in meshes, allows replays"},
 	.schedule = flap_schedule,
 	.draw = flap_draw,
 	.idle_reason = "no message was sent over its links while they were down",
@@ -504,7 +504,7 @@ static void isolate_draw(struct drawing *drawing)
 const struct fault fault_isolate = {
 	.plugin = {PLUGIN("isolate", isolate_params, struct fault_isolate),
 		.summary = "validators lose contact with all others, in both directions", .finish = isolate_finish,
-		.facts = "loses messages, works in meshes"},
+		.facts = "loses messages, works in meshes, allows replays"},
 	.schedule = isolate_schedule,
 	.draw = isolate_draw,
 	.idle_reason = "there was no leader to isolate, or no message to cut off",

@@ -335,6 +335,7 @@ void world_faults(struct world *world, const struct plugin_list *list)
 			continue;
 		}
 		world->has_faults = true;
+		tape_share_flag(world, &world->faults_acted[i]);
 		world->may_lose |= fault_loses_messages(&list->values[i]);
 		fault->schedule(world, list->values[i].settings, (uint32_t)i);
 		for (; *end != NULL; end = &(*end)->next) {

@@ -190,7 +190,7 @@ static void slow_draw(struct drawing *drawing)
 const struct fault fault_slow_link = {
 	.plugin = {PLUGIN("slow-link", slow_params, struct fault_slow_link),
 		.summary = "messages from some nodes to others take longer", .finish = slow_finish,
-		.facts = "only slows links, delays messages"},
+		.facts = "only slows links, delays messages, allows replays"},
 	.schedule = slow_schedule,
 	.draw = slow_draw,
 	.idle_reason = "it delayed no message over its links",
@@ -239,7 +239,8 @@ static void duplicate_draw(struct drawing *drawing)
 
 const struct fault fault_duplicate = {
 	.plugin = {PLUGIN("duplicate", duplicate_params, struct fault_duplicate),
-		.summary = "messages arrive more than once", .finish = fault_finish_window, .facts = "repeats messages"},
+		.summary = "messages arrive more than once", .finish = fault_finish_window,
+		.facts = "repeats messages, allows replays"},
 	.schedule = duplicate_schedule,
 	.draw = duplicate_draw,
 	.idle_reason = "no message was randomly selected to be duplicated",
@@ -290,7 +291,7 @@ static void reorder_schedule(struct world *world, const void *settings, uint32_t
 const struct fault fault_reorder = {
 	.plugin = {PLUGIN("reorder", reorder_params, struct fault_reorder),
 		.summary = "some messages are delayed, and later ones overtake them", .finish = fault_finish_window,
-		.facts = "delays messages"},
+		.facts = "delays messages, allows replays"},
 	.schedule = reorder_schedule,
 	.idle_reason = "no message was randomly selected to be delayed",
 };

@@ -180,7 +180,7 @@ void gossip_say(struct node *node, struct message *message)
 	struct packet *packet = (struct packet *)message;
 	uint32_t index = packet->next_free;
 	struct flood *flood = flood_take(world);
-	message->number = node->n_multicasts++ | (uint32_t)node->twin << 31;
+	message->number = node->traffic->n_multicasts++ | (uint32_t)node->twin << 31;
 	flood->message = *message;
 	packet->remaining = 1;
 	packet_release(world, index, packet);

@@ -182,12 +182,12 @@ static bool is_lost(struct world *world, const struct mesh_flood *flood, uint32_
 		return true;
 	}
 	if (world->n_cuts > 0 && !world_reaches(world, from, to)) {
-		world->cut += flood->n_items;
+		world->traffic->counts.cut += flood->n_items;
 		return true;
 	}
 	if (world->loss_validators > 0 &&
 		random_unit_at(world->ports[from].loss, MESH_DRAW_LOSS + flood->number, to) < world->loss_validators) {
-		world->lost += flood->n_items;
+		world->traffic->counts.lost += flood->n_items;
 		fault_note_loss(world, false);
 		return true;
 	}
@@ -208,7 +208,7 @@ static void forward(struct mesh_network *network, struct node *node, struct hop 
 	const struct mesh_link *links = is_member ? mesh->links + (size_t)hop.member * network->settings.degree : chosen;
 	uint32_t n_links = is_member ? mesh->n_links[hop.member] : mesh_link_outsider(mesh, node->id, chosen);
 	sim_time takes_ns = has_cards ? card_transmit_ns(world, &world->ports[node->id], flood->size_bytes) : 0;
-	sim_time leaves_ns = has_cards ? later(node->egress_until, world->now) : world->now;
+	sim_time leaves_ns = has_cards ? later(node->traffic->egress_until, world->now) : world->now;
 	bool may_lose = world->has_faults || world->lossy;
 	uint64_t n_sent = 0;
 	for (const struct mesh_link *link = links; link < links + n_links; link++) {
@@ -230,11 +230,11 @@ static void forward(struct mesh_network *network, struct node *node, struct hop 
 			add_duplicate(network, link->node, at_ns, takes_ns, flood->size_bytes);
 		}
 	}
-	node->egress_until = has_cards ? leaves_ns : node->egress_until;
-	node->messages_sent += n_sent * flood->n_items;
-	node->bytes_sent += n_sent * flood->size_bytes;
-	world->messages[CLASS_AGREEMENT] += n_sent * flood->n_items;
-	world->bytes[CLASS_AGREEMENT] += n_sent * flood->size_bytes;
+	node->traffic->egress_until = has_cards ? leaves_ns : node->traffic->egress_until;
+	node->traffic->messages_sent += n_sent * flood->n_items;
+	node->traffic->bytes_sent += n_sent * flood->size_bytes;
+	world->traffic->counts.messages[CLASS_AGREEMENT] += n_sent * flood->n_items;
+	world->traffic->counts.bytes[CLASS_AGREEMENT] += n_sent * flood->size_bytes;
 }
 
 static void on_checked(struct mesh_network *network, struct node *node, struct hop hop)
@@ -322,7 +322,7 @@ static inline __attribute__((always_inline)) void expect_node(const struct mesh_
 	const struct port *port = &network->world->ports[id];
 	const struct node *node = &network->world->nodes[id];
 	__builtin_prefetch(node);
-	__builtin_prefetch(&node->bytes_sent);
+	__builtin_prefetch(&node->traffic->bytes_sent);
 	__builtin_prefetch(&port->costs);
 	if (!hop.is_checked && network->world->queued) {
 		__builtin_prefetch(&port->cores);
@@ -383,7 +383,7 @@ static void run(struct world *world, void *context, uint64_t argument)
 	sim_time began_ns = world->now;
 	for (uint32_t n = 0; n < ENTRIES_A_CALL && !world->stopped; n++) {
 		sim_time at_ns = expect(network);
-		if (at_ns > began_ns && (at_ns >= queue_next_time(&world->queue) || at_ns > world->deadline_ns)) {
+		if (at_ns > began_ns && (at_ns >= queue_next_time(&world->traffic->queue) || at_ns > world->deadline_ns)) {
 			break;
 		}
 		struct hop hop = hop_of(queue_take(&network->queue).handle);
@@ -394,7 +394,7 @@ static void run(struct world *world, void *context, uint64_t argument)
 		}
 	}
 	size_t bytes = queue_memory(&network->queue);
-	world->waiting_bytes += bytes - network->queue_bytes;
+	world->traffic->waiting_bytes += bytes - network->queue_bytes;
 	network->queue_bytes = bytes;
 	network->called_at = SIM_NEVER;
 	call_for_first(network);

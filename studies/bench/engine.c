@@ -133,7 +133,7 @@ static void tick(struct world *world, void *context, uint64_t n)
 	if ((double)(n % 1000) < timers->cancelled * 1000) {
 		node_timer_cancel(node, 0);
 	}
-	timers->queue_max = world->queue.n > timers->queue_max ? world->queue.n : timers->queue_max;
+	timers->queue_max = world->traffic->queue.n > timers->queue_max ? world->traffic->queue.n : timers->queue_max;
 	if (n + 1 < TIMER_SETS) {
 		world_call_at(world, world->now + SIM_US, tick, context, n + 1);
 	}

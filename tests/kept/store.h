@@ -10,7 +10,7 @@
 #define CELL_BYTES 200
 
 struct store {
-	size_t n_cases, n_columns, n_changed, n_failed, n_without_lua, n_new, n_removed;
+	size_t n_cases, n_columns, n_changed, n_failed, n_without_lua, n_new, n_removed, n_replayed;
 	char names[CASES_MAX][NAME_BYTES];
 	bool has_row[CASES_MAX];
 	char columns[COLUMNS_MAX][NAME_BYTES];

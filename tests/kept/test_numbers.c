@@ -12,6 +12,8 @@
 #include "test.h"
 
 #include "base/note_list.h"
+#include "engine/tape.h"
+#include "lab/replay.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -183,6 +185,39 @@ static void failed(void *context, size_t i, const char *how, bool at_limit)
 	store->n_failed++;
 }
 
+static bool runs_with_tape(struct outcome *outcome, struct tape *tape, bool replays)
+{
+	run_blocks_finish(&outcome->blocks);
+	outcome->blocks = (struct run_blocks){0};
+	outcome->taping = &(struct taping){tape, replays};
+	outcome_run(outcome);
+	const bool is_complete = outcome->taping->is_complete;
+	outcome->taping = NULL;
+	return is_complete;
+}
+
+/* Finds features that work past the tape. */
+static void compare_replay(struct store *store, size_t i, struct trial *trial)
+{
+	struct outcome *outcome = &trial->outcome;
+	uint64_t key[2];
+	if (outcome->file == NULL || !traffic_key(outcome->scenario, key)) {
+		return;
+	}
+	struct tape *tape = tape_create(UINT64_MAX);
+	if (runs_with_tape(outcome, tape, false)) {
+		const size_t n_changed = store->n_changed;
+		compare(store, i, trial);
+		const bool is_complete = runs_with_tape(outcome, tape, true);
+		compare(store, i, trial);
+		if (!is_complete || store->n_changed > n_changed) {
+			failed(store, i, "the recording or its replay differs from the full run", false);
+		}
+		store->n_replayed++;
+	}
+	tape_destroy(tape);
+}
+
 static void run_case(void *context, size_t i)
 {
 	static struct trial trial;
@@ -201,6 +236,7 @@ static void run_case(void *context, size_t i)
 	} else if (!trial_has_other_digits(&trial)) {
 		compare(store, i, &trial);
 		store_all(store, i, &trial);
+		compare_replay(store, i, &trial);
 	}
 	outcome_close(&trial.outcome);
 }
@@ -209,8 +245,8 @@ static struct store *run_all(void)
 {
 	struct store *store = store_read(NUMBERS_PATH, WORK_FOLDER);
 	isolated_run(&(struct isolated){store->n_cases, run_case, failed, store});
-	printf("Of %zu stored scenarios, %zu are new, %zu have changed and %zu have failed.\n", store->n_cases,
-		store->n_new, store->n_changed, store->n_failed);
+	printf("Of %zu stored scenarios, %zu are new, %zu have changed and %zu have failed. %zu were replayed.\n",
+		store->n_cases, store->n_new, store->n_changed, store->n_failed, store->n_replayed);
 	return store;
 }
 
@@ -225,6 +261,7 @@ TEST(the_stored_scenarios_keep_their_results)
 		printf("After adding or removing a scenario, run `./dev kept`, and commit tests/kept/numbers.tsv.\n");
 	}
 	assert_int_equal(store->n_changed + store->n_failed + store->n_new + store->n_removed, 0);
+	assert_true(store->n_replayed > 0);
 	if (store->n_without_lua > 0) {
 		skip_without("Lua for some scenarios; the others keep their results");
 	}

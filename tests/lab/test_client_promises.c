@@ -467,7 +467,7 @@ TEST_WITH(cached_replies, store, tear_down)
 	lab->world.deadline_ns = 100 * SIM_MS;
 	world_run(&lab->world);
 	assert_false(lab->transactions->list[0].answered);
-	assert_int_equal(lab->world.messages[CLASS_CLIENT], 4 + 4); /* the requests */
+	assert_int_equal(lab->world.traffic->counts.messages[CLASS_CLIENT], 4 + 4); /* the requests */
 	for (uint32_t i = 0; i < 2; i++) {
 		replica_confirm(&lab->world.nodes[i], 1);
 		replica_reply(&lab->world.nodes[i], 0, 0);

@@ -31,6 +31,7 @@ bool outcome_run(struct outcome *outcome)
 		.schemas = &outcome->schemas,
 		.point = scenario_n_points(outcome->file) - 1,
 		.trace = outcome->trace,
+		.taping = outcome->taping,
 		.skips_totality = outcome->trace != NULL};
 	return run_one(&request, &outcome->blocks, &outcome->summary, error) && outcome->summary.verdict != VERDICT_LIMIT &&
 		outcome->summary.verdict != VERDICT_FAILED;

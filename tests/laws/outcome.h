@@ -22,6 +22,7 @@ struct outcome {
 	struct run_blocks blocks;
 	struct run_summary summary;
 	const struct trace_sink *trace; /* gets the events of the run; NULL: none */
+	struct taping *taping;          /* struct run_request */
 };
 
 /* Checks the text of the outcome's side. False: it is refused. */

@@ -49,7 +49,7 @@ TEST(four_certified_rounds)
 		assert_int_equal(cluster->received[HEADER], 15 * n * (n - 1));
 		assert_int_equal(cluster->received[VOTE], 15 * n * (n - 1));
 		assert_int_equal(cluster->received[GRAPH_BLOCK], 15 * n * (n - 1));
-		assert_int_equal(cluster->world.messages[CLASS_CONTROL], 0);
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CONTROL], 0);
 		assert_true(cluster_same_logs(cluster, NODES_ALL));
 		cluster_end(cluster);
 	}
@@ -140,7 +140,7 @@ TEST(false_certificate)
 	struct message message = {.kind = GRAPH_BLOCK, .from = 1, .view = 1, .body = block};
 	cluster_inject(cluster, MS, 0, &message);
 	cluster_run(cluster, SIM_SECOND);
-	assert_int_equal(cluster->world.refused, 1);
+	assert_int_equal(cluster->world.traffic->counts.refused, 1);
 	assert_int_equal(cluster_view(cluster, 0), 0);
 	cluster_destroy(cluster);
 }

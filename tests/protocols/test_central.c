@@ -24,8 +24,8 @@ TEST(one_transaction)
 		assert_int_equal(cluster_committed(cluster, i, 1)->at_ns, (i == 0 ? 5 : 15) * MS);
 		assert_int_equal(cluster->nodes[i].n_replies, i == 0);
 	}
-	assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 3);
-	assert_int_equal(cluster->world.messages[CLASS_CONTROL], 0);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 3);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CONTROL], 0);
 	cluster_end(cluster);
 }
 

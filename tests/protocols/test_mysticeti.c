@@ -42,7 +42,7 @@ TEST(one_leader)
 		}
 		/* Three further rounds commit the last transactions. Then all validators are idle. */
 		assert_int_equal(cluster->received[GRAPH_BLOCK], (12 + 3) * n * (n - 1));
-		assert_int_equal(cluster->world.messages[CLASS_CONTROL], 0);
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CONTROL], 0);
 		assert_int_equal(cluster_view(cluster, 0), 15);
 		assert_true(cluster_same_logs(cluster, NODES_ALL));
 		cluster_end(cluster);
@@ -263,7 +263,7 @@ TEST(false_blocks)
 	struct message message = {.kind = GRAPH_BLOCK, .from = 1, .view = 2, .body = block};
 	cluster_inject(cluster, MS, 0, &message);
 	cluster_run(cluster, 2 * MS);
-	assert_int_equal(cluster->world.refused, 1);
+	assert_int_equal(cluster->world.traffic->counts.refused, 1);
 	struct graph_block *others = cluster_alloc(cluster, sizeof(*others));
 	*others = *block;
 	others->round = 1;
@@ -275,7 +275,7 @@ TEST(false_blocks)
 	message = (struct message){.kind = GRAPH_BLOCKS, .from = 1, .extra = 1, .body = blocks};
 	cluster_inject(cluster, 3 * MS, 0, &message);
 	cluster_run(cluster, 4 * MS);
-	assert_int_equal(cluster->world.refused, 2);
+	assert_int_equal(cluster->world.traffic->counts.refused, 2);
 	assert_int_equal(cluster->received[GRAPH_BLOCK], 1);
 	cluster_destroy(cluster);
 }
@@ -304,7 +304,7 @@ TEST(blocks_with_a_false_round)
 			.view_from = 4, .view_until = 5, .max = 1, .replace = with_false_round);
 		load(cluster, 8, 0);
 		cluster_run(cluster, 10 * SIM_SECOND);
-		assert_int_equal(cluster->world.refused, 1);
+		assert_int_equal(cluster->world.traffic->counts.refused, 1);
 		assert_int_equal(graph_of(cluster_node(cluster, 0))->n_waiting_blocks, 0);
 		assert_int_equal(cluster->nodes[0].n_transactions, 4 * 8);
 		cluster_end(cluster);
@@ -323,7 +323,7 @@ TEST(false_requests)
 		cluster_inject(cluster, 15 * MS, 0, &message);
 	}
 	cluster_run(cluster, 25 * MS);
-	assert_int_equal(cluster->world.refused, 2);
+	assert_int_equal(cluster->world.traffic->counts.refused, 2);
 	assert_int_equal(cluster->received[GRAPH_BLOCKS], 1);
 	cluster_destroy(cluster);
 }

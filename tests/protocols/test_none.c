@@ -18,8 +18,8 @@ TEST(one_transaction)
 		assert_int_equal(cluster_committed(cluster, i, 7)->at_ns, (i == 2 ? 5 : 15) * MS);
 		assert_int_equal(cluster->nodes[i].n_replies, i == 2);
 	}
-	assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 3);
-	assert_int_equal(cluster->world.messages[CLASS_CONTROL], 0);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 3);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CONTROL], 0);
 	cluster_end(cluster);
 }
 
@@ -32,7 +32,7 @@ TEST(once)
 	cluster_submit(cluster, 1 * MS, 2, 7);
 	cluster_submit(cluster, 50 * MS, 3, 7); /* which has it from node 2 */
 	cluster_run(cluster, 100 * MS);
-	assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 3);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 3);
 	cluster_assert_each(cluster, 0, 4, n_executed, 1);
 	assert_int_equal(cluster->nodes[2].n_replies, 2);
 	assert_int_equal(cluster->nodes[3].n_replies, 1);
@@ -70,6 +70,6 @@ TEST(nothing_comes_again)
 	assert_true(cluster_executed(cluster, 2, 1)); /* from before its crash */
 	assert_false(cluster_executed(cluster, 2, 2));
 	assert_true(cluster_executed(cluster, 2, 3));
-	assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 6);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 6);
 	cluster_end(cluster);
 }

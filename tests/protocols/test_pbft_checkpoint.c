@@ -39,7 +39,7 @@ TEST(test_backup_keeps_to_the_watermarks)
 			.kind = PBFT_PRE_PREPARE, .from = 0, .instance = cases[k].instance, .digest = batch->digest, .body = batch};
 		cluster_inject(cluster, 0, 1, &message);
 		cluster_run(cluster, seconds(1));
-		assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], cases[k].taken ? 3 : 0);
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], cases[k].taken ? 3 : 0);
 		cluster_destroy(cluster);
 	}
 }

@@ -23,13 +23,14 @@ TEST(test_processor_time)
 	for (uint32_t n = 4; n <= 13; n += 3) {
 		struct cluster *cluster = run(n, "pbft batch=1");
 		int64_t others = n - 1;
-		assert_int_equal(cluster_node(cluster, 0)->busy_ns, 2 * SIGN + 2 * others * VERIFY);
-		assert_int_equal(cluster_node(cluster, 1)->busy_ns, 2 * SIGN + (2 + (others - 1) + others) * VERIFY);
+		assert_int_equal(cluster_node(cluster, 0)->traffic->busy_ns, 2 * SIGN + 2 * others * VERIFY);
+		assert_int_equal(cluster_node(cluster, 1)->traffic->busy_ns, 2 * SIGN + (2 + (others - 1) + others) * VERIFY);
 		cluster_destroy(cluster);
 
 		cluster = run(n, "pbft batch=1 authentication=macs");
-		assert_int_equal(cluster_node(cluster, 0)->busy_ns, 2 * others * MAC + 2 * others * MAC);
-		assert_int_equal(cluster_node(cluster, 1)->busy_ns, 2 * others * MAC + (2 + (others - 1) + others) * MAC);
+		assert_int_equal(cluster_node(cluster, 0)->traffic->busy_ns, 2 * others * MAC + 2 * others * MAC);
+		assert_int_equal(
+			cluster_node(cluster, 1)->traffic->busy_ns, 2 * others * MAC + (2 + (others - 1) + others) * MAC);
 		cluster_destroy(cluster);
 	}
 }
@@ -64,11 +65,11 @@ TEST(test_bytes)
 	for (uint32_t n = 4; n <= 10; n += 3) {
 		struct cluster *signatures = run(n, "pbft batch=1");
 		struct cluster *macs = run(n, "pbft batch=1 authentication=macs");
-		uint64_t messages = signatures->world.messages[CLASS_AGREEMENT];
+		uint64_t messages = signatures->world.traffic->counts.messages[CLASS_AGREEMENT];
 		assert_int_equal(messages, (n - 1) + (n - 1) * (n - 1) + n * (n - 1));
-		assert_int_equal(macs->world.messages[CLASS_AGREEMENT], messages);
-		assert_int_equal(
-			macs->world.bytes[CLASS_AGREEMENT], signatures->world.bytes[CLASS_AGREEMENT] + messages * 8 * (n - 1));
+		assert_int_equal(macs->world.traffic->counts.messages[CLASS_AGREEMENT], messages);
+		assert_int_equal(macs->world.traffic->counts.bytes[CLASS_AGREEMENT],
+			signatures->world.traffic->counts.bytes[CLASS_AGREEMENT] + messages * 8 * (n - 1));
 		cluster_destroy(signatures);
 		cluster_destroy(macs);
 	}
@@ -131,13 +132,13 @@ TEST(test_certificates_cost_what_they_show)
 	cluster_crash(cluster, ms(100), 0);
 	cluster_run(cluster, ms(900));
 	for (uint32_t i = 0; i < cluster->n; i++) {
-		busy_before[i] = cluster_node(cluster, i)->busy_ns;
+		busy_before[i] = cluster_node(cluster, i)->traffic->busy_ns;
 	}
 	cluster_run(cluster, ms(1036)); /* the timers run from 10 ms on; the new view comes 20 ms after they expire */
 	assert_int_equal(n_shown[0], 3);
 	assert_int_equal(n_shown[1], 1);
-	assert_int_equal(cluster_node(cluster, 1)->busy_ns - busy_before[1], 2 * (1 + 3) * VERIFY);
-	assert_int_equal(cluster_node(cluster, 2)->busy_ns - busy_before[2], (2 * (1 + 3) + (1 + 1)) * VERIFY);
+	assert_int_equal(cluster_node(cluster, 1)->traffic->busy_ns - busy_before[1], 2 * (1 + 3) * VERIFY);
+	assert_int_equal(cluster_node(cluster, 2)->traffic->busy_ns - busy_before[2], (2 * (1 + 3) + (1 + 1)) * VERIFY);
 	cluster_destroy(cluster);
 }
 

@@ -39,7 +39,7 @@ TEST(test_one_round)
 		assert_string_equal(pbft_kpis[0].kpis[0].name, "fast_commits");
 		assert_true(pbft_kpis[0].kpis[0].value(&run) == 5);
 		assert_int_equal(cluster->received[PBFT_COMMIT], 0);
-		assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 5 * (n - 1 + (n - 1) * (n - 1)));
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 5 * (n - 1 + (n - 1) * (n - 1)));
 		assert_int_equal(cluster_told(cluster, NODE_NONE, "send the commit"), 0);
 		cluster_end(cluster);
 	}

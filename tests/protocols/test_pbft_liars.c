@@ -371,7 +371,7 @@ TEST(test_false_proofs_are_refused)
 		cluster_inject(cluster, 0, 1, &message);
 		cluster_run(cluster, ms(5));
 		if ((pbft_at(cluster, 1)->view_changes[3] == body) != (which == GOOD) ||
-			cluster->world.refused != (which != GOOD)) {
+			cluster->world.traffic->counts.refused != (which != GOOD)) {
 			fail_msg("case %d", which);
 		}
 		cluster_destroy(cluster);
@@ -443,7 +443,7 @@ TEST(test_forged_and_bent_certificates)
 		}
 		if (n_liars > 0) {
 			assert_true(forger.n > 0);
-			assert_int_equal(cluster->world.refused > 0, forger.what == CLAIM);
+			assert_int_equal(cluster->world.traffic->counts.refused > 0, forger.what == CLAIM);
 		}
 		cluster_destroy(cluster);
 	}

@@ -10,9 +10,9 @@ TEST(test_counts_and_times)
 		struct cluster *cluster = pbft_cluster(counts[k][0], "pbft");
 		cluster_submit(cluster, 0, 0, 7);
 		cluster_run(cluster, seconds(10));
-		assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], counts[k][1]);
-		assert_int_equal(cluster->world.messages[CLASS_CONTROL], 0);
-		assert_int_equal(cluster->world.messages[CLASS_CLIENT], 0);
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], counts[k][1]);
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CONTROL], 0);
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CLIENT], 0);
 		for (uint32_t i = 0; i < cluster->n; i++) {
 			assert_int_equal(cluster->nodes[i].n_executed, 1);
 			assert_int_equal(cluster->nodes[i].committed[0].at_ns, ms(30));
@@ -188,7 +188,7 @@ TEST(test_pre_prepare_of_a_backup_is_refused)
 	}
 	cluster_run(cluster, seconds(1));
 	assert_int_equal(cluster_told(cluster, NODE_NONE, "pre-prepare not from the primary -> refuse"), 4);
-	assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 0);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 0);
 	cluster_destroy(cluster);
 }
 
@@ -285,11 +285,11 @@ TEST(test_backup_relays)
 	cluster_assert_story(cluster, "n2 request at a backup -> relay to the primary", "n0 proposes 1 in view 0 [7]",
 		"n2 executes 1 in view 0 [7]");
 	assert_int_equal(cluster->nodes[2].executed[0].at_ns, ms(40));
-	assert_int_equal(cluster->world.messages[CLASS_CLIENT], 1);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CLIENT], 1);
 	struct message relayed = {.kind = MESSAGE_REQUEST, .flags = PBFT_FLAG_FORWARDED, .from = 2, .instance = 8};
 	cluster_inject(cluster, seconds(2), 3, &relayed);
 	cluster_run(cluster, seconds(2.5));
-	assert_int_equal(cluster->world.messages[CLASS_CLIENT], 1);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CLIENT], 1);
 	cluster_destroy(cluster);
 }
 
@@ -309,6 +309,6 @@ TEST(test_reply_cache)
 		assert_int_equal(cluster->nodes[i].n_replies, 2);
 		assert_int_equal(cluster_view(cluster, i), 0); /* nobody waits for it any more */
 	}
-	assert_int_equal(cluster->world.messages[CLASS_CLIENT], 0);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CLIENT], 0);
 	cluster_destroy(cluster);
 }

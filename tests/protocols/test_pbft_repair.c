@@ -18,7 +18,7 @@ static void assert_all_executed(const struct cluster *cluster, uint32_t n_live, 
 
 static uint64_t n_control(const struct cluster *cluster)
 {
-	return cluster->world.messages[CLASS_CONTROL];
+	return cluster->world.traffic->counts.messages[CLASS_CONTROL];
 }
 
 static uint64_t own_key(transaction_id transaction)
@@ -307,7 +307,7 @@ TEST(test_nacks_do_not_multiply_bytes)
 	cluster_submit_many(cluster, ms(500), 0, 0, 50, 400);
 	flood_with_nacks(cluster, 3, 51, 1, seconds(2));
 	cluster_run(cluster, seconds(3));
-	assert_in_range(cluster->world.bytes[CLASS_CONTROL], 400 * 1000, 2 * 450 * 1000);
+	assert_in_range(cluster->world.traffic->counts.bytes[CLASS_CONTROL], 400 * 1000, 2 * 450 * 1000);
 	cluster_end(cluster);
 }
 

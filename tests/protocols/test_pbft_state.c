@@ -162,7 +162,7 @@ TEST(test_parts_lost_and_false)
 		assert_int_equal(cluster->nodes[3].n_executed, 55);
 		assert_true(cluster_same_logs(cluster, NODES_ALL));
 		if (what < 2) { /* the liar may be the one that is asked, too */
-			assert_int_equal(cluster->world.refused > 0, what == 1);
+			assert_int_equal(cluster->world.traffic->counts.refused > 0, what == 1);
 		}
 		cluster_end(cluster);
 	}
@@ -396,7 +396,7 @@ TEST(test_liars_get_nothing_by_status)
 	cluster_run(cluster, seconds(2));
 	assert_int_equal(cluster->received[PBFT_FETCH], 0);
 	/* One answer: prepare and commit again. */
-	assert_true(cluster->world.messages[CLASS_CONTROL] <= 3);
+	assert_true(cluster->world.traffic->counts.messages[CLASS_CONTROL] <= 3);
 	assert_int_equal(cluster_told(cluster, 3, "f+1 replicas"), 0);
 	cluster_destroy(cluster);
 }

@@ -21,8 +21,8 @@ TEST(normal_case)
 		cluster_submit_all(cluster, 0, 7);
 		cluster_run(cluster, 3600 * SIM_SECOND);
 		assert_int_equal(cluster->received[ROUNDS_FIRST], n * (n - 1));
-		assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], (n - 1) + 2 * n * (n - 1));
-		assert_int_equal(cluster->world.messages[CLASS_CONTROL], 0);
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], (n - 1) + 2 * n * (n - 1));
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CONTROL], 0);
 		for (uint32_t i = 0; i < cluster->n; i++) {
 			assert_int_equal(cluster_committed(cluster, i, 1)->at_ns, 30 * MS);
 		}
@@ -97,7 +97,7 @@ TEST(unjustified_pre_prepares)
 		cluster_rule(cluster, .kind = ROUNDS_SECOND, .view_until = 1, .do_drop = true);
 		cluster_rule(cluster, .kind = ROUNDS_PROPOSAL, .view_from = 1, .view_until = 2, .replace = lies[i]);
 		cluster_run(cluster, 1040 * MS);
-		assert_int_equal(cluster->world.refused, 3);
+		assert_int_equal(cluster->world.traffic->counts.refused, 3);
 		cluster_run(cluster, 600 * SIM_SECOND);
 		assert_int_equal(cluster_committed(cluster, 2, 1)->view, 2);
 		assert_int_equal(cluster_committed(cluster, 2, 1)->batch->transactions[0], 7);
@@ -121,7 +121,7 @@ TEST(false_round_changes)
 		struct message message = {.kind = QBFT_ROUND_CHANGE, .from = 3, .instance = 1, .view = 1, .body = change};
 		cluster_inject(cluster, 0, 1, &message);
 		cluster_run(cluster, MS);
-		assert_int_equal(cluster->world.refused, 1);
+		assert_int_equal(cluster->world.traffic->counts.refused, 1);
 		assert_null(qbft_of(cluster_node(cluster, 1))->changes[3]);
 		change->prepared_round = 0; /* the truth */
 		change->prepared = NULL;
@@ -129,7 +129,7 @@ TEST(false_round_changes)
 		change->signature = node_sign(liar, qbft_statement(liar, change));
 		cluster_inject(cluster, 2 * MS, 1, &message);
 		cluster_run(cluster, 3 * MS);
-		assert_int_equal(cluster->world.refused, 1);
+		assert_int_equal(cluster->world.traffic->counts.refused, 1);
 		assert_non_null(qbft_of(cluster_node(cluster, 1))->changes[3]);
 		cluster_destroy(cluster);
 	}

@@ -240,7 +240,7 @@ TEST(heartbeats_keep_the_lead)
 		cluster_submit(cluster, i * 10 * MS, 0, i);
 	}
 	cluster_run(cluster, 999 * MS);
-	assert_int_equal(cluster->world.messages[CLASS_HEARTBEAT], 8); /* at the start, and answers */
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_HEARTBEAT], 8); /* at the start, and answers */
 	cluster_destroy(cluster);
 }
 

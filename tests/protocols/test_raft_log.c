@@ -20,7 +20,7 @@ TEST(normal_case)
 	assert_int_equal(cluster_committed(cluster, 0, 1)->at_ns, 25 * MS); /* 2d after the proposal */
 	assert_int_equal(cluster_replies(cluster, 7), 1);                   /* the leader's alone */
 	assert_int_equal(cluster->nodes[0].n_replies, 1);
-	assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 4);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 4);
 	cluster_end(cluster);
 }
 

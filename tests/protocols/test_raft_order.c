@@ -36,7 +36,7 @@ TEST(reordered)
 	cluster_submit_many(cluster, 0, 3 * MS, 0, 0, 200);
 	cluster_run(cluster, 5000 * MS);
 	assert_int_equal(cluster->nodes[0].n_executed, 200);
-	assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 200 * 8);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 200 * 8);
 	for (uint32_t i = 1; i < 5; i++) {
 		assert_true(cluster_told(cluster, i, "append arrived before an earlier one -> hold it") > 10);
 		assert_int_equal(raft(cluster, i)->last, 200);
@@ -85,12 +85,12 @@ TEST(rejoins)
 	cluster_run(cluster, 3000 * MS);
 	assert_int_equal(cluster->nodes[1].n_executed, 1000);
 	/* As long as it does not answer it is only asked at each beat, without entries. */
-	uint64_t bytes = cluster->world.bytes[CLASS_CONTROL];
-	uint64_t asked = cluster->world.messages[CLASS_CONTROL];
+	uint64_t bytes = cluster->world.traffic->counts.bytes[CLASS_CONTROL];
+	uint64_t asked = cluster->world.traffic->counts.messages[CLASS_CONTROL];
 	cluster_run(cluster, 4990 * MS);
-	asked = cluster->world.messages[CLASS_CONTROL] - asked;
+	asked = cluster->world.traffic->counts.messages[CLASS_CONTROL] - asked;
 	assert_in_range(asked, 38, 41);
-	assert_int_equal(cluster->world.bytes[CLASS_CONTROL] - bytes, asked * RAFT_HEADER_BYTES);
+	assert_int_equal(cluster->world.traffic->counts.bytes[CLASS_CONTROL] - bytes, asked * RAFT_HEADER_BYTES);
 	uint64_t appends = cluster->received[RAFT_APPEND];
 	cluster_run(cluster, 6000 * MS);
 	assert_int_equal(cluster->nodes[2].n_executed, 1000);
@@ -120,9 +120,9 @@ static void resend_bytes(uint32_t transaction_bytes, uint32_t n_least, uint32_t 
 	cluster_restart(cluster, 1000 * MS, 2);
 	cluster_submit_many(cluster, 2 * MS, MS, 0, 0, 400);
 	cluster_run(cluster, 990 * MS);
-	uint64_t messages = cluster->world.messages[CLASS_CONTROL];
+	uint64_t messages = cluster->world.traffic->counts.messages[CLASS_CONTROL];
 	cluster_run(cluster, 12000 * MS);
-	messages = cluster->world.messages[CLASS_CONTROL] - messages;
+	messages = cluster->world.traffic->counts.messages[CLASS_CONTROL] - messages;
 	assert_int_equal(cluster->nodes[2].n_executed, 400);
 	assert_true(cluster_same_logs(cluster, NODES_ALL));
 	assert_in_range((max - RAFT_HEADER_BYTES) / (RAFT_ENTRY_BYTES + transaction_bytes), n_least, n_most);
@@ -148,13 +148,13 @@ TEST(late_answers)
 	cluster_restart(cluster, 3000 * MS, 2);
 	cluster_submit_many(cluster, 2 * MS, MS, 0, 0, 1000);
 	cluster_run(cluster, 2990 * MS);
-	uint64_t bytes = cluster->world.bytes[CLASS_CONTROL];
-	uint64_t messages = cluster->world.messages[CLASS_CONTROL];
+	uint64_t bytes = cluster->world.traffic->counts.bytes[CLASS_CONTROL];
+	uint64_t messages = cluster->world.traffic->counts.messages[CLASS_CONTROL];
 	cluster_run(cluster, 6000 * MS);
 	assert_int_equal(cluster->nodes[2].n_executed, 1000);
 	assert_int_equal(raft(cluster, 0)->n_out_of_step, 0);
-	bytes = cluster->world.bytes[CLASS_CONTROL] - bytes;
-	messages = cluster->world.messages[CLASS_CONTROL] - messages;
+	bytes = cluster->world.traffic->counts.bytes[CLASS_CONTROL] - bytes;
+	messages = cluster->world.traffic->counts.messages[CLASS_CONTROL] - messages;
 	uint64_t entry_bytes = RAFT_ENTRY_BYTES + raft(cluster, 0)->log[0].batch->size_bytes;
 	assert_in_range(bytes - messages * RAFT_HEADER_BYTES, 1000 * entry_bytes, 1256 * entry_bytes);
 	cluster_destroy(cluster);
@@ -199,9 +199,9 @@ TEST(in_step_under_load)
 	cluster_submit_many(cluster, 31 * MS, 2 * MS, 3, 0, 500);
 	cluster_run(cluster, 200 * MS);
 	assert_int_equal(raft(cluster, 3)->n_out_of_step, 0);
-	uint64_t control = cluster->world.messages[CLASS_CONTROL];
+	uint64_t control = cluster->world.traffic->counts.messages[CLASS_CONTROL];
 	cluster_run(cluster, 900 * MS);
-	assert_int_equal(cluster->world.messages[CLASS_CONTROL], control);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CONTROL], control);
 	/* each answered within a round trip of its proposal */
 	const struct cluster_node *leader = &cluster->nodes[3];
 	const struct cluster_entry *last = &leader->committed[leader->n_committed - 1];

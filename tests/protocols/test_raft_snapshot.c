@@ -27,7 +27,7 @@ TEST(slow_follower)
 	cluster_submit_many(cluster, 2 * 5 * MS, 5 * MS, 0, 0, 35);
 	cluster_submit(cluster, 1200 * MS, 0, 40);
 	cluster_run(cluster, 990 * MS);
-	uint64_t bytes = cluster->world.bytes[CLASS_CONTROL];
+	uint64_t bytes = cluster->world.traffic->counts.bytes[CLASS_CONTROL];
 	cluster_run(cluster, 1500 * MS);
 	cluster_assert_story(cluster, "n2 restarts", "n2 log is too short -> refuse",
 		"n0 append refused -> try an earlier entry", "n0 next entry is discarded -> send the snapshot",
@@ -36,7 +36,7 @@ TEST(slow_follower)
 		"n2 executes 36 in view 1 [40]");
 	assert_int_equal(cluster_told(cluster, 2, "install it"), 1);
 	assert_int_equal(cluster_told(cluster, 2, "appends"), 6); /* the rest came with the snapshot */
-	assert_in_range(cluster->world.bytes[CLASS_CONTROL] - bytes, 5000, 5000 + 20 * 200);
+	assert_in_range(cluster->world.traffic->counts.bytes[CLASS_CONTROL] - bytes, 5000, 5000 + 20 * 200);
 	assert_int_equal(raft(cluster, 0)->n_out_of_step, 0);
 	assert_true(cluster_same_logs(cluster, NODES_ALL));
 	cluster_end(cluster);

@@ -125,7 +125,7 @@ TEST(vote_written_first)
 	tell_now(cluster, 1, ask);
 	assert_int_equal(raft(cluster, 1)->voted_for, 2);
 	cluster_run(cluster, 104 * MS);
-	assert_int_equal(cluster->world.messages[CLASS_CONTROL], 0);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CONTROL], 0);
 	cluster_crash(cluster, 104 * MS, 1);
 	cluster_restart(cluster, 110 * MS, 1);
 	cluster_run(cluster, 110 * MS);
@@ -133,7 +133,7 @@ TEST(vote_written_first)
 	assert_int_equal(cluster_view(cluster, 1), 1);
 	tell_now(cluster, 1, ask);
 	cluster_run(cluster, 115 * MS);
-	assert_int_equal(cluster->world.messages[CLASS_CONTROL], 1);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CONTROL], 1);
 	cluster_crash(cluster, 116 * MS, 1);
 	cluster_restart(cluster, 120 * MS, 1);
 	cluster_run(cluster, 120 * MS);

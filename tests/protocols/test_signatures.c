@@ -39,12 +39,13 @@ TEST(streamlet_shows_votes)
 		cluster_submit_all(cluster, SIM_MS, 7);
 		cluster_run(cluster, 60 * SIM_SECOND);
 		assert_int_equal(cluster->nodes[0].n_transactions, 1);
-		uint64_t before = cluster->world.bytes[CLASS_CONTROL], messages = cluster->world.messages[CLASS_CONTROL];
+		uint64_t before = cluster->world.traffic->counts.bytes[CLASS_CONTROL],
+				 messages = cluster->world.traffic->counts.messages[CLASS_CONTROL];
 		cluster_restart(cluster, 61 * SIM_SECOND, 3);
 		cluster_run(cluster, 62 * SIM_SECOND);
 		assert_int_equal(cluster->nodes[3].n_transactions, 1);
-		bytes[aggregate] = cluster->world.bytes[CLASS_CONTROL] - before;
-		messages = cluster->world.messages[CLASS_CONTROL] - messages;
+		bytes[aggregate] = cluster->world.traffic->counts.bytes[CLASS_CONTROL] - before;
+		messages = cluster->world.traffic->counts.messages[CLASS_CONTROL] - messages;
 		assert_true(messages > 3);
 		cluster_destroy(cluster);
 	}

@@ -29,8 +29,8 @@ TEST(one_block)
 		cluster_run(cluster, 3600 * SIM_SECOND);
 		assert_int_equal(cluster->received[PROPOSAL], 3 * (n - 1));
 		assert_int_equal(cluster->received[VOTE], 3 * n * (n - 1));
-		assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 3 * (n * n - 1));
-		assert_int_equal(cluster->world.messages[CLASS_CONTROL], 0);
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 3 * (n * n - 1));
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CONTROL], 0);
 		for (uint32_t i = 0; i < n; i++) {
 			assert_int_equal(cluster->nodes[i].n_executed, 2); /* and the first empty one */
 			assert_int_equal(cluster_committed(cluster, i, 1)->at_ns, 3 * EPOCH_NS + 20 * MS);
@@ -155,7 +155,7 @@ TEST(false_blocks)
 	struct message message = {.kind = BLOCK, .from = 1, .view = 2, .instance = 1, .digest = id, .body = said};
 	cluster_inject(cluster, 41 * MS, 0, &message);
 	cluster_run(cluster, 50 * MS);
-	assert_int_equal(cluster->world.refused, 1);
+	assert_int_equal(cluster->world.traffic->counts.refused, 1);
 	struct said *proposed = cluster_alloc(cluster, sizeof(*said));
 	*proposed = (struct said){0, 0, batch, NULL, 0, NULL};
 	message.kind = PROPOSAL;
@@ -163,13 +163,13 @@ TEST(false_blocks)
 	message.from = (leader_of(cluster, 2) + 1) % 4;
 	cluster_inject(cluster, 51 * MS, 0, &message);
 	cluster_run(cluster, 70 * MS);
-	assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 0); /* no vote */
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 0); /* no vote */
 	message.from = leader_of(cluster, 2);
 	cluster_inject(cluster, 71 * MS, 0, &message);
 	cluster_run(cluster, 72 * MS);
-	assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 3);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 3);
 	cluster_inject(cluster, 73 * MS, 0, &message); /* once */
 	cluster_run(cluster, 74 * MS);
-	assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 3);
+	assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 3);
 	cluster_destroy(cluster);
 }

@@ -28,8 +28,8 @@ TEST(one_height_after_the_other)
 		cluster_submit_all(cluster, 0, 7);
 		cluster_submit_all(cluster, 100 * MS, 8);
 		cluster_run(cluster, 3600 * SIM_SECOND);
-		assert_int_equal(cluster->world.messages[CLASS_AGREEMENT], 2 * ((n - 1) + 2 * n * (n - 1)));
-		assert_int_equal(cluster->world.messages[CLASS_CONTROL], 0);
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 2 * ((n - 1) + 2 * n * (n - 1)));
+		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CONTROL], 0);
 		for (uint32_t i = 0; i < cluster->n; i++) {
 			assert_int_equal(cluster_committed(cluster, i, 1)->at_ns, 30 * MS);
 			assert_int_equal(cluster_committed(cluster, i, 2)->at_ns, 130 * MS);
@@ -143,7 +143,7 @@ TEST(false_prevotes)
 			.kind = ROUNDS_PROPOSAL, .from = 1, .instance = 1, .view = 1, .digest = id, .extra = 1, .body = proposal};
 		cluster_inject(cluster, 1540 * MS, 2, &message);
 		cluster_run(cluster, 1541 * MS);
-		assert_int_equal(cluster->world.refused, 1);
+		assert_int_equal(cluster->world.traffic->counts.refused, 1);
 		assert_int_equal(tendermint_of(cluster_node(cluster, 2))->step, TENDERMINT_PROPOSE);
 		cluster_destroy(cluster);
 	}

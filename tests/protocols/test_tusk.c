@@ -57,7 +57,7 @@ TEST(three_to_five_rounds)
 					entry->at_ns - (sim_time)(entry->view - 1) * ROUND_NS, n_rounds * ROUND_NS + late * 2 * D_NS);
 			}
 			assert_int_equal(cluster->received[NARWHAL_HEADER], (15 + late) * n * (n - 1));
-			assert_int_equal(cluster->world.messages[CLASS_CONTROL], 0);
+			assert_int_equal(cluster->world.traffic->counts.messages[CLASS_CONTROL], 0);
 			assert_true(cluster_same_logs(cluster, NODES_ALL));
 			cluster_end(cluster);
 			cluster_end(on_time);

@@ -27,12 +27,12 @@ static struct cluster *make(const char *protocol)
 static sim_time cost_of(struct cluster *cluster, struct message content)
 {
 	struct node *sender = cluster_node(cluster, 0);
-	const sim_time before = cluster_node(cluster, 1)->busy_ns;
+	const sim_time before = cluster_node(cluster, 1)->traffic->busy_ns;
 	struct message *message = node_message(sender, content.kind, CLASS_CONTROL, 0);
 	*message = content;
 	node_send(sender, 1, message);
 	cluster_run(cluster, cluster->world.now + 11 * SIM_MS);
-	return cluster_node(cluster, 1)->busy_ns - before - 1;
+	return cluster_node(cluster, 1)->traffic->busy_ns - before - 1;
 }
 
 static const struct certificate *certificate_for(struct cluster *cluster, uint64_t id, bool is_forged)

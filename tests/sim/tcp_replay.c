@@ -12,7 +12,7 @@
 
 static void answer(struct host *host, struct node *node, const struct message *message)
 {
-	if (node->messages_sent < *(const uint64_t *)host->user) {
+	if (node->traffic->messages_sent < *(const uint64_t *)host->user) {
 		host_send(host, node->id, message->from, KIND, message->size_bytes, (uint64_t)host->world.now);
 	}
 }

@@ -47,7 +47,7 @@ TEST(test_all_arrive_in_order_despite_jitter_and_loss)
 			assert_int_equal(host->trace[k].instance, next[host->trace[k].node]++);
 		}
 		assert_int_equal(host->n, 600);
-		assert_int_equal(host->world.lost, 0);
+		assert_int_equal(host->world.traffic->counts.lost, 0);
 		host_destroy(host);
 	}
 }

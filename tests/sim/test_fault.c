@@ -66,9 +66,9 @@ static void check_rate(const struct host_latency *latency, double loss, double e
 	world_call_at(&host->world, 0, again, NULL, 99999);
 	world_run(&host->world);
 	double n = 3e5;
-	assert_int_equal(host->world.messages[CLASS_AGREEMENT], 300000);
-	host_assert_near((double)host->world.lost / n, expected, sqrt(expected * (1 - expected) / n));
-	assert_int_equal(host->world.lost + host->world.events, 400000);
+	assert_int_equal(host->world.traffic->counts.messages[CLASS_AGREEMENT], 300000);
+	host_assert_near((double)host->world.traffic->counts.lost / n, expected, sqrt(expected * (1 - expected) / n));
+	assert_int_equal(host->world.traffic->counts.lost + host->world.events, 400000);
 	host_destroy(host);
 }
 
@@ -145,7 +145,7 @@ TEST(test_windows_of_loss_are_half_open_and_of_arrivals)
 			}
 		}
 		assert_int_equal(host->n, n);
-		assert_int_equal(host->world.lost, 25);
+		assert_int_equal(host->world.traffic->counts.lost, 25);
 		assert_int_equal(host->n_fault_ends, 1);
 		host_destroy(host);
 	}
@@ -161,7 +161,7 @@ TEST(test_a_window_from_the_start_holds_at_once)
 	host_send(host, 1, NODE_NONE, KIND, 1, 0);
 	host_send_at(host, 10, 1, NODE_NONE, KIND, 1, 1);
 	world_run(&host->world);
-	assert_int_equal(host->world.lost, 6);
+	assert_int_equal(host->world.traffic->counts.lost, 6);
 	assert_int_equal(host->n, 3);
 	host_destroy(host);
 }
@@ -192,7 +192,7 @@ TEST(test_loss_among_validators_spares_clients)
 			world_call_at(&host->world, (sim_time)(10 * i), send_of_class, ways[i], 0);
 		}
 		world_run(&host->world);
-		assert_int_equal(host->world.lost, all ? 6 : 3);
+		assert_int_equal(host->world.traffic->counts.lost, all ? 6 : 3);
 		for (size_t i = 0; i < host->n; i++) {
 			assert_int_equal(host->trace[i].at, 31 + 10 * i);
 		}

@@ -50,7 +50,7 @@ TEST(test_partition)
 			reach(host, sent[i] + 5, 6, text);
 			assert_string_equal(text, i == 0 || i == 3 ? all : cut); /* half-open, by arrival */
 		}
-		assert_int_equal(host->world.cut, 2 * (30 - 10));
+		assert_int_equal(host->world.traffic->counts.cut, 2 * (30 - 10));
 		assert_int_equal(host->world.n_changes_pending, 0);
 		assert_int_equal(host->n_fault_ends, 1);
 		assert_false(host->world.filtered);
@@ -99,7 +99,7 @@ TEST(test_one_way)
 	reach(host, 5, 4, text);
 	assert_string_equal(text, "...xx..xxx.xxxx.");
 	assert_int_equal(host->n, 9 + 2);
-	assert_int_equal(host->world.cut, 3);
+	assert_int_equal(host->world.traffic->counts.cut, 3);
 	host_destroy(host);
 
 	host = create(&latency, 4, 1);

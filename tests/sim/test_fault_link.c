@@ -40,7 +40,7 @@ TEST(test_slow_link)
 			{25, TRACE_MESSAGE, 3, 0, KIND, 20}, {125, TRACE_MESSAGE, 1, 0, KIND, 10},
 			{125, TRACE_MESSAGE, 2, 0, KIND, 10}, {134, TRACE_MESSAGE, 1, 0, KIND, 19},
 			{134, TRACE_MESSAGE, 2, 0, KIND, 19});
-		assert_int_equal(host->world.messages[CLASS_AGREEMENT], 15);
+		assert_int_equal(host->world.traffic->counts.messages[CLASS_AGREEMENT], 15);
 		assert_int_equal(host->n_fault_ends, 1);
 		assert_false(host->world.nodes[0].shaped);
 		host_destroy(host);
@@ -144,7 +144,7 @@ TEST(test_duplicates)
 	host_assert_traced(host, {15, TRACE_MESSAGE, 1, 0, KIND, 1}, {15, TRACE_MESSAGE, 2, 0, KIND, 1},
 		{16, TRACE_MESSAGE, 1, 0, KIND, 2}, {22, TRACE_MESSAGE, 1, 0, KIND, 1}, {22, TRACE_MESSAGE, 2, 0, KIND, 1},
 		{29, TRACE_MESSAGE, 1, 0, KIND, 1}, {29, TRACE_MESSAGE, 2, 0, KIND, 1});
-	assert_int_equal(host->world.messages[CLASS_AGREEMENT], 3); /* the network's own don't count */
+	assert_int_equal(host->world.traffic->counts.messages[CLASS_AGREEMENT], 3); /* the network's own don't count */
 	host_destroy(host);
 }
 
@@ -246,15 +246,15 @@ TEST(test_corruption)
 			assert_string_equal(told.text,
 				"10 -1 corrupt begins; 20 -1 corrupt ends; 110 0>2 corrupted; 209 0>1 corrupted; "
 				"309 0>1 corrupted; ");
-			assert_int_equal(host->world.nodes[1].busy_ns, 400);
+			assert_int_equal(host->world.nodes[1].traffic->busy_ns, 400);
 		} else {
 			host_assert_traced(host, {9, TRACE_MESSAGE, 1, 0, KIND, 1}, {20, TRACE_MESSAGE, 1, 0, KIND, 4});
 			assert_string_equal(told.text,
 				"10 -1 corrupt begins; 10 0>1 corrupted; 10 0>2 corrupted; 19 0>1 corrupted; "
 				"20 -1 corrupt ends; ");
 		}
-		assert_int_equal(host->world.corrupted, 3);
-		assert_int_equal(host->world.lost, 0);
+		assert_int_equal(host->world.traffic->counts.corrupted, 3);
+		assert_int_equal(host->world.traffic->counts.lost, 0);
 		host_destroy(host);
 	}
 }
@@ -271,9 +271,9 @@ TEST(test_rate_of_corruption)
 		world_call_at(&host->world, 0, again, NULL, 9999);
 		world_run(&host->world);
 		/* Of what is not lost. */
-		host_assert_near((double)host->world.lost / 30000, .5, sqrt(.25 / 30000));
-		host_assert_near((double)host->world.corrupted / 30000, .1, sqrt(.1 * .9 / 30000));
-		assert_int_equal(host->n + host->world.lost + host->world.corrupted, 30000);
+		host_assert_near((double)host->world.traffic->counts.lost / 30000, .5, sqrt(.25 / 30000));
+		host_assert_near((double)host->world.traffic->counts.corrupted / 30000, .1, sqrt(.1 * .9 / 30000));
+		assert_int_equal(host->n + host->world.traffic->counts.lost + host->world.traffic->counts.corrupted, 30000);
 		host_destroy(host);
 	}
 }
@@ -310,7 +310,7 @@ TEST(test_stabilisation_of_loss)
 	host_send_at(host, 145, 0, 1, KIND, 1, 1);
 	world_run(&host->world);
 	host_assert_traced(host, {150, TRACE_MESSAGE, 1, 0, KIND, 1});
-	assert_int_equal(host->world.lost, 1);
+	assert_int_equal(host->world.traffic->counts.lost, 1);
 	host_destroy(host);
 }
 

@@ -196,7 +196,7 @@ TEST(test_card_and_garbling)
 		host_send_at(host, 160, 0, 1, KIND, cards, 3);
 		world_run(&host->world);
 		host_assert_traced(host, {200, TRACE_MESSAGE, 1, 0, KIND, 1}, {200, TRACE_MESSAGE, 1, 0, KIND, 3});
-		assert_int_equal(host->world.corrupted, 1);
+		assert_int_equal(host->world.traffic->counts.corrupted, 1);
 		host_destroy(host);
 	}
 }

@@ -107,7 +107,7 @@ TEST(test_what_matches)
 		rule_finish(&rules[i]);
 		fault_add(host, "rule", &rules[i]);
 		size_t n = came(host);
-		if (n != 100 - wanted[i] || host->world.lost != wanted[i]) {
+		if (n != 100 - wanted[i] || host->world.traffic->counts.lost != wanted[i]) {
 			fail_msg("rule %d: %zu came", i, n);
 		}
 		host_destroy(host);

@@ -39,8 +39,8 @@ TEST(once_each)
 	host_assert_traced(host, {10, TRACE_MESSAGE, 1, 2, KIND, 5}, {10, TRACE_MESSAGE, 3, 2, KIND, 5},
 		{20, TRACE_MESSAGE, 0, 2, KIND, 5}, {20, TRACE_MESSAGE, 4, 2, KIND, 5}, {30, TRACE_MESSAGE, 6, 2, KIND, 5},
 		{30, TRACE_MESSAGE, 5, 2, KIND, 5});
-	assert_int_equal(host->world.messages[CLASS_AGREEMENT], 2 + 4 + 2);
-	assert_int_equal(host->world.bytes[CLASS_AGREEMENT], 800);
+	assert_int_equal(host->world.traffic->counts.messages[CLASS_AGREEMENT], 2 + 4 + 2);
+	assert_int_equal(host->world.traffic->counts.bytes[CLASS_AGREEMENT], 800);
 	host_destroy(host);
 }
 
@@ -54,7 +54,7 @@ TEST(lazily)
 	world_run(&host->world);
 	assert_int_equal(host->n, 6);
 	assert_int_equal(host->trace[5].at, 3 * 3 * DELAY);
-	assert_int_equal(host->world.bytes[CLASS_AGREEMENT], 6 * 1000 + (8 + 6) * 64);
+	assert_int_equal(host->world.traffic->counts.bytes[CLASS_AGREEMENT], 6 * 1000 + (8 + 6) * 64);
 	host_destroy(host);
 }
 
@@ -68,7 +68,7 @@ TEST(as_in_bitcoin)
 	world_run(&host->world);
 	assert_int_equal(host->n, 6);
 	assert_int_equal(host->trace[5].at, 3 * 3 * DELAY);
-	assert_int_equal(host->world.bytes[CLASS_AGREEMENT], 6 * 1000 + (7 + 6) * 64);
+	assert_int_equal(host->world.traffic->counts.bytes[CLASS_AGREEMENT], 6 * 1000 + (7 + 6) * 64);
 	assert_int_equal(host->world.events, 3 * 6);
 	host_destroy(host);
 }
@@ -92,7 +92,7 @@ TEST(next_announcer_after_a_timeout)
 		host_send(host, 0, NODE_NONE, KIND, 100000, 5);
 		world_run(&host->world);
 		assert_int_equal(host->trace[host->n - 1].at, 6 * DELAY + (needed ? 2 * DELAY + SIM_MS : 0));
-		assert_int_equal(host->world.bytes[CLASS_AGREEMENT] / 100000, 3);
+		assert_int_equal(host->world.traffic->counts.bytes[CLASS_AGREEMENT] / 100000, 3);
 		host_destroy(host);
 	}
 }
@@ -129,7 +129,7 @@ TEST(some_peers)
 	host_send(host, 0, NODE_NONE, KIND, 1, 0);
 	world_run(&host->world);
 	assert_in_range(host->n, 1880, 1990);
-	assert_true(host->world.messages[CLASS_AGREEMENT] <= 3 * 2000);
+	assert_true(host->world.traffic->counts.messages[CLASS_AGREEMENT] <= 3 * 2000);
 	host_destroy(host);
 }
 

@@ -58,8 +58,8 @@ TEST(a_ring_by_hand)
 	for (uint32_t i = 0; i < 7; i++) {
 		assert_int_equal(trial->n_delivered[i], 1);
 	}
-	assert_int_equal(trial->host->world.messages[CLASS_AGREEMENT], 8);
-	assert_int_equal(trial->host->world.bytes[CLASS_AGREEMENT], 8000);
+	assert_int_equal(trial->host->world.traffic->counts.messages[CLASS_AGREEMENT], 8);
+	assert_int_equal(trial->host->world.traffic->counts.bytes[CLASS_AGREEMENT], 8000);
 	assert_int_equal(trial->arrivals.n_wanted, 6);
 	assert_true(fabs(mesh_mean_s(&trial->arrivals.since_published) - (.005 + 2 * .013 + .0005)) < 1e-12);
 	assert_true(fabs(mesh_quantile_s(&trial->arrivals.since_published, 1) / (.005 + 3 * .013 + .001) - 1) < .004);
@@ -90,7 +90,7 @@ TEST(as_if_every_copy_were_an_event)
 			assert_int_equal(trial->arrivals.since_published.n, trial->arrivals.n_wanted);
 			mean_s[every_copy] = mesh_mean_s(&trial->arrivals.since_published);
 			p95_s[every_copy] = mesh_quantile_s(&trial->arrivals.since_published, .95);
-			bytes[every_copy] = trial->host->world.bytes[CLASS_AGREEMENT];
+			bytes[every_copy] = trial->host->world.traffic->counts.bytes[CLASS_AGREEMENT];
 			end(trial);
 		}
 		assert_true(fabs(mean_s[0] / mean_s[1] - 1) <= cases[i].tolerance);

@@ -56,8 +56,8 @@ TEST(test_equal_delays_give_the_same_run_whatever_the_model)
 	}
 	host_assert_same(hosts[0], hosts[1]);
 	host_assert_digests(hosts[0], hosts[1], true);
-	assert_true(hosts[0]->world.lost > 50);
-	assert_int_equal(hosts[0]->world.lost, hosts[1]->world.lost);
+	assert_true(hosts[0]->world.traffic->counts.lost > 50);
+	assert_int_equal(hosts[0]->world.traffic->counts.lost, hosts[1]->world.traffic->counts.lost);
 	host_destroy(hosts[0]);
 	host_destroy(hosts[1]);
 }
@@ -85,10 +85,10 @@ TEST(test_a_message_to_oneself)
 	world_run(&host->world);
 	host_assert_traced(host, {5, TRACE_MESSAGE, 0, 0, KIND, 1}, {5, TRACE_MESSAGE, 1, 1, KIND, 2},
 		{5, TRACE_MESSAGE, 0, 0, KIND + 1, 1}, {5, TRACE_MESSAGE, 1, 1, KIND + 1, 2});
-	assert_int_equal(host->world.messages[CLASS_AGREEMENT], 1);
-	assert_int_equal(host->world.bytes[CLASS_AGREEMENT], 1000);
-	assert_int_equal(host->world.nodes[1].messages_sent, 0);
-	assert_int_equal(host->world.nodes[1].busy_ns, 0);
+	assert_int_equal(host->world.traffic->counts.messages[CLASS_AGREEMENT], 1);
+	assert_int_equal(host->world.traffic->counts.bytes[CLASS_AGREEMENT], 1000);
+	assert_int_equal(host->world.nodes[1].traffic->messages_sent, 0);
+	assert_int_equal(host->world.nodes[1].traffic->busy_ns, 0);
 	host_destroy(host);
 }
 
@@ -120,16 +120,16 @@ TEST(test_messages_and_bytes_are_counted_by_class_when_sent)
 		send_class(host, 3, 7, CLASS_CLIENT, 20);
 		const uint64_t messages[] = {7, 6, 1, 8};
 		const uint64_t bytes[] = {607, 6000000000, 50, 230};
-		assert_memory_equal(host->world.messages, messages, sizeof(messages));
-		assert_memory_equal(host->world.bytes, bytes, sizeof(bytes));
-		assert_int_equal(host->world.nodes[0].messages_sent, 6);
-		assert_int_equal(host->world.nodes[0].bytes_sent, 600);
-		assert_int_equal(host->world.nodes[1].messages_sent, 7);
-		assert_int_equal(host->world.nodes[1].bytes_sent, 6000000007);
-		assert_int_equal(host->world.nodes[7].messages_sent, 7);
+		assert_memory_equal(host->world.traffic->counts.messages, messages, sizeof(messages));
+		assert_memory_equal(host->world.traffic->counts.bytes, bytes, sizeof(bytes));
+		assert_int_equal(host->world.nodes[0].traffic->messages_sent, 6);
+		assert_int_equal(host->world.nodes[0].traffic->bytes_sent, 600);
+		assert_int_equal(host->world.nodes[1].traffic->messages_sent, 7);
+		assert_int_equal(host->world.nodes[1].traffic->bytes_sent, 6000000007);
+		assert_int_equal(host->world.nodes[7].traffic->messages_sent, 7);
 		world_run(&host->world);
 		assert_int_equal(host->n, 1); /* to itself */
-		assert_int_equal(host->world.lost, 22 - 1 + 1);
+		assert_int_equal(host->world.traffic->counts.lost, 22 - 1 + 1);
 		host_destroy(host);
 	}
 }
@@ -178,7 +178,7 @@ TEST(test_packets_are_used_again)
 		host_send(host, 3, 0, KIND, 10, 300000);
 		world_run(&host->world);
 		assert_true(host->world.events > 300000);
-		assert_true(host->world.n_packets_used <= 4);
+		assert_true(host->world.traffic->n_packets_used <= 4);
 		host->world.stopped = false;
 		host->on_message = NULL;
 		sim_time now = host->world.now;
@@ -196,7 +196,7 @@ TEST(test_packets_are_used_again)
 			world_restart(&host->world, 1);
 			host->world.stopped = false;
 		}
-		assert_true(host->world.n_packets_used <= 14);
+		assert_true(host->world.traffic->n_packets_used <= 14);
 		host->world.loss_all = 1;
 		host->world.lossy = true;
 		host->world.filtered = true;
@@ -206,8 +206,8 @@ TEST(test_packets_are_used_again)
 			world_run(&host->world);
 			host->world.stopped = false;
 		}
-		assert_int_equal(host->world.lost, 4000);
-		assert_true(host->world.n_packets_used <= 14);
+		assert_int_equal(host->world.traffic->counts.lost, 4000);
+		assert_true(host->world.traffic->n_packets_used <= 14);
 		host_destroy(host);
 	}
 }
@@ -296,7 +296,7 @@ TEST(test_loss_shifts_no_delay)
 	struct host *whole = draws(false, 0, 1);
 	struct host *lossy = draws(false, .2, 1);
 	assert_true(lossy->n < whole->n);
-	assert_int_equal(lossy->n + lossy->world.lost, whole->n);
+	assert_int_equal(lossy->n + lossy->world.traffic->counts.lost, whole->n);
 	size_t at = 0;
 	for (size_t i = 0; i < lossy->n; i++) {
 		while (memcmp(&whole->trace[at], &lossy->trace[i], sizeof(struct trace)) != 0) {

@@ -24,8 +24,8 @@ TEST(test_the_processor_takes_one_at_a_time)
 	host_assert_traced(host, {17, TRACE_MESSAGE, 0, 4, KIND, 1}, {24, TRACE_MESSAGE, 0, 5, KIND, 2},
 		{31, TRACE_MESSAGE, 0, 4, KIND, 3}, {38, TRACE_MESSAGE, 0, 4, KIND, 4}, {57, TRACE_MESSAGE, 0, 5, KIND, 5},
 		{57, TRACE_MESSAGE, 1, 5, KIND, 6});
-	assert_int_equal(host->world.nodes[0].busy_ns, 35);
-	assert_int_equal(host->world.nodes[1].busy_ns, 7);
+	assert_int_equal(host->world.nodes[0].traffic->busy_ns, 35);
+	assert_int_equal(host->world.nodes[1].traffic->busy_ns, 7);
 	host_destroy(host);
 }
 
@@ -84,7 +84,7 @@ TEST(test_cores_verify_side_by_side)
 	host_assert_traced(host, {113, TRACE_MESSAGE, 0, 4, KIND, 1}, {116, TRACE_MESSAGE, 0, 4, KIND, 2},
 		{213, TRACE_MESSAGE, 0, 4, KIND, 3}, {216, TRACE_MESSAGE, 0, 4, KIND, 4}, {313, TRACE_MESSAGE, 0, 4, KIND, 5},
 		{1113, TRACE_MESSAGE, 0, 4, KIND, 6});
-	assert_int_equal(host->world.nodes[0].busy_ns, 6 * 3);
+	assert_int_equal(host->world.nodes[0].traffic->busy_ns, 6 * 3);
 	assert_int_equal(world_busy_ns(&host->world, 0), 6 * 103);
 	assert_true(world_busy_share(&host->world, 0) == 309. / 1113);
 	assert_int_equal(node_costs(&host->world.nodes[0]).verify_ns, 50);
@@ -103,7 +103,7 @@ TEST(test_cores_sign_side_by_side)
 	host_assert_traced(host, {1030, TRACE_MESSAGE, 1, 4, KIND, 1}, {2130, TRACE_CLIENT, 4, 1, MESSAGE_REPLY, 11},
 		{2160, TRACE_MESSAGE, 0, 1, KIND, 10}, {2160, TRACE_MESSAGE, 2, 1, KIND, 10},
 		{2160, TRACE_MESSAGE, 3, 1, KIND, 10});
-	assert_int_equal(host->world.nodes[1].busy_ns, 30 + 4 * 2);
+	assert_int_equal(host->world.nodes[1].traffic->busy_ns, 30 + 4 * 2);
 	host_destroy(host);
 }
 
@@ -193,8 +193,8 @@ TEST(test_signing_and_sending)
 	host_assert_traced(host, {1035, TRACE_MESSAGE, 1, 4, KIND, 1}, {1278, TRACE_MESSAGE, 1, 5, KIND, 2},
 		{2172, TRACE_MESSAGE, 0, 1, KIND, 10}, {2174, TRACE_MESSAGE, 2, 1, KIND, 10},
 		{2176, TRACE_MESSAGE, 3, 1, KIND, 10}, {2243, TRACE_CLIENT, 4, 1, MESSAGE_REPLY, 11});
-	assert_int_equal(host->world.nodes[1].busy_ns, 35 + 100 + 6 + 100 + 2 + 35);
-	assert_int_equal(host->world.nodes[4].busy_ns, 0);
+	assert_int_equal(host->world.nodes[1].traffic->busy_ns, 35 + 100 + 6 + 100 + 2 + 35);
+	assert_int_equal(host->world.nodes[4].traffic->busy_ns, 0);
 	host_destroy(host);
 }
 
@@ -215,9 +215,9 @@ TEST(test_macs)
 		message->flags = MESSAGE_MACS;
 		node_send(node, 2, message);
 		world_run(&host->world);
-		assert_int_equal(node->busy_ns, 3 * 7 + 7);
-		assert_int_equal(host->world.nodes[0].busy_ns, 7);
-		assert_int_equal(host->world.nodes[2].busy_ns, 7 + 7);
+		assert_int_equal(node->traffic->busy_ns, 3 * 7 + 7);
+		assert_int_equal(host->world.nodes[0].traffic->busy_ns, 7);
+		assert_int_equal(host->world.nodes[2].traffic->busy_ns, 7 + 7);
 		host_destroy(host);
 	}
 	struct host_latency latency = host_constant(1000);
@@ -225,7 +225,7 @@ TEST(test_macs)
 	struct message *message = node_message(&host->world.nodes[1], KIND, CLASS_AGREEMENT, 1);
 	message->flags = MESSAGE_MACS;
 	node_multicast(&host->world.nodes[1], message);
-	assert_true(host->world.nodes[1].busy_ns == SIM_NEVER);
+	assert_true(host->world.nodes[1].traffic->busy_ns == SIM_NEVER);
 	host_destroy(host);
 }
 
@@ -254,10 +254,10 @@ TEST(test_aggregates)
 		}
 		world_run(&host->world);
 		sim_time list = VERIFY + 3 * VERIFY, aggregates = VERIFY + 2 * VERIFY_AGGREGATE;
-		assert_int_equal(host->world.nodes[0].busy_ns, SIGN + 2 * aggregates);
-		assert_int_equal(host->world.nodes[1].busy_ns, SIGN + AGGREGATE + list + aggregates);
-		assert_int_equal(host->world.nodes[2].busy_ns, SIGN + list + aggregates);
-		assert_int_equal(host->world.nodes[3].busy_ns, list + 2 * aggregates);
+		assert_int_equal(host->world.nodes[0].traffic->busy_ns, SIGN + 2 * aggregates);
+		assert_int_equal(host->world.nodes[1].traffic->busy_ns, SIGN + AGGREGATE + list + aggregates);
+		assert_int_equal(host->world.nodes[2].traffic->busy_ns, SIGN + list + aggregates);
+		assert_int_equal(host->world.nodes[3].traffic->busy_ns, list + 2 * aggregates);
 		host_destroy(host);
 	}
 }
@@ -283,7 +283,7 @@ TEST(test_timers_take_the_processor_like_messages)
 		{1030, TRACE_MESSAGE, 1, 4, KIND, 1}, {1160, TRACE_MESSAGE, 1, 5, KIND, 2},
 		{2080, TRACE_CLIENT, 4, 1, MESSAGE_REPLY, 20}, {2130, TRACE_CLIENT, 4, 1, MESSAGE_REPLY, 21},
 		{5000, TRACE_TIMER, 1, 0, 2, 0}, {6050, TRACE_CLIENT, 4, 1, MESSAGE_REPLY, 22});
-	assert_int_equal(host->world.nodes[1].busy_ns, 2 * 30 + 3 * 50);
+	assert_int_equal(host->world.nodes[1].traffic->busy_ns, 2 * 30 + 3 * 50);
 	host_destroy(host);
 }
 

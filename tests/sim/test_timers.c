@@ -52,7 +52,7 @@ TEST(test_a_timer_sets_itself_again)
 
 static void far_then_near(struct host *host, struct node *node, unsigned timer)
 {
-	assert_true(host->world.queue.n <= 3);
+	assert_true(host->world.traffic->queue.n <= 3);
 	if (node_now(node) < 100000) {
 		node_timer_set(node, timer, node_now(node) + 15);
 		node_timer_set(node, timer, node_now(node) + 10);
@@ -68,7 +68,7 @@ TEST(test_replaced_entries_do_not_pile_up)
 	world_run(&host->world);
 	assert_int_equal(host->n, 10001);
 	assert_int_equal(host->world.events, 10001);
-	assert_int_equal(host->world.queue.n, 0);
+	assert_int_equal(host->world.traffic->queue.n, 0);
 	host_destroy(host);
 }
 
@@ -162,7 +162,7 @@ TEST(test_a_timer_moved_a_million_times_is_one_entry)
 			node_timer_set(node, 0, 7 * i);
 		}
 	}
-	assert_true(host->world.queue.n <= 2);
+	assert_true(host->world.traffic->queue.n <= 2);
 	node_timer_set(node, 0, SIM_SECOND);
 	world_run(&host->world);
 	host_assert_traced(host, timer_at(SIM_SECOND, 0, 0));
@@ -203,7 +203,7 @@ TEST(test_calls_come_in_order_of_time_then_of_asking)
 	assert_memory_equal(calls.order, order, sizeof(order));
 	assert_memory_equal(calls.at, at, sizeof(at));
 	assert_int_equal(host->world.events, 6);
-	assert_int_equal(host->world.queue.n, 0); /* what never comes does not wait either */
+	assert_int_equal(host->world.traffic->queue.n, 0); /* what never comes does not wait either */
 	host_destroy(host);
 }
 
@@ -222,6 +222,6 @@ TEST(test_the_slots_of_calls_are_used_again)
 	}
 	world_run(&host->world);
 	assert_int_equal(host->world.events, 100 * 10001);
-	assert_true(host->world.n_calls <= 101);
+	assert_true(host->world.traffic->calls.n <= 101);
 	host_destroy(host);
 }

@@ -196,7 +196,7 @@ TEST(test_a_flood_over_a_ring)
 	host_send(host, 0, NODE_NONE, KIND, 1, 1);
 	world_run(&host->world);
 	assert_int_equal(seen, 127);
-	assert_int_equal(host->world.messages[CLASS_AGREEMENT], 7 * 2);
+	assert_int_equal(host->world.traffic->counts.messages[CLASS_AGREEMENT], 7 * 2);
 	for (size_t i = 0; i < host->n; i++) {
 		assert_int_equal(host->trace[i].at, 10 * (sim_time)host->trace[i].instance);
 	}
@@ -223,9 +223,9 @@ TEST(test_send_many)
 	world_run(&host->world);
 	host_assert_traced(host, {10, TRACE_MESSAGE, 4, 3, KIND, 0}, {10, TRACE_MESSAGE, 0, 3, KIND, 0},
 		{10, TRACE_MESSAGE, 2, 3, KIND, 0});
-	assert_int_equal(host->world.messages[CLASS_AGREEMENT], 3);
-	assert_int_equal(host->world.bytes[CLASS_AGREEMENT], 24);
-	assert_int_equal(host->world.n_packets_used, 1 + 1); /* both are free again */
+	assert_int_equal(host->world.traffic->counts.messages[CLASS_AGREEMENT], 3);
+	assert_int_equal(host->world.traffic->counts.bytes[CLASS_AGREEMENT], 24);
+	assert_int_equal(host->world.traffic->n_packets_used, 1 + 1); /* both are free again */
 	host_destroy(host);
 }
 

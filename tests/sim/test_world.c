@@ -36,7 +36,7 @@ TEST(test_a_crash_drops_arrivals_and_timers)
 		timer_at(25, 2, 0), {25, TRACE_MESSAGE, 2, 0, KIND, 15}, {40, TRACE_RESTART, 1, 0, 0, 0},
 		{40, TRACE_MESSAGE, 1, 0, KIND, 30}, {42, TRACE_MESSAGE, 1, 0, KIND, 32});
 	assert_int_equal(host->n_changes, 2);
-	assert_int_equal(host->world.lost, 0); /* lost is what the network loses */
+	assert_int_equal(host->world.traffic->counts.lost, 0); /* lost is what the network loses */
 	host_destroy(host);
 }
 
@@ -52,7 +52,7 @@ TEST(test_a_crash_drops_messages_to_oneself)
 	world_call_at(&host->world, 20, crash_call, NULL, 1); /* before the message, which waits for now */
 	world_run(&host->world);
 	assert_int_equal(host->n, 0);
-	assert_int_equal(host->world.n_packets_used, 1);
+	assert_int_equal(host->world.traffic->n_packets_used, 1);
 #ifdef SIM_POISONS
 	assert_true(__asan_address_is_poisoned(&host->world.packet_chunks[0]->message));
 #endif
@@ -177,7 +177,7 @@ TEST(test_endless_ping_pong_is_bounded_by_events)
 		assert_int_equal(host->n_overdue, 2);
 		assert_int_equal(host->world.events, 1500);
 		assert_int_equal(host->world.now, 0);
-		assert_true(host->world.n_packets_used <= 2);
+		assert_true(host->world.traffic->n_packets_used <= 2);
 		host_destroy(host);
 	}
 }
@@ -206,9 +206,9 @@ TEST(test_a_world_of_one)
 	host_send(host, 0, 0, KIND, 100, 2);
 	world_run(&host->world);
 	host_assert_traced(host, {0, TRACE_MESSAGE, 0, 0, KIND, 2});
-	assert_int_equal(host->world.messages[CLASS_AGREEMENT], 0);
-	assert_int_equal(host->world.bytes[CLASS_AGREEMENT], 0);
-	assert_int_equal(host->world.n_packets_used, 1); /* the first one went back to the pool */
+	assert_int_equal(host->world.traffic->counts.messages[CLASS_AGREEMENT], 0);
+	assert_int_equal(host->world.traffic->counts.bytes[CLASS_AGREEMENT], 0);
+	assert_int_equal(host->world.traffic->n_packets_used, 1); /* the first one went back to the pool */
 	assert_int_equal(host->n_overdue, 1);
 	assert_int_equal(host->overdue_next, SIM_NEVER);
 	host_destroy(host);
@@ -232,7 +232,7 @@ static void end_of_time(const struct world_settings *settings)
 	}
 	assert_int_equal(host->overdue_next, SIM_NEVER);
 	for (uint32_t i = 0; i < 3; i++) {
-		assert_true(host->world.nodes[i].busy_ns >= 0);
+		assert_true(host->world.nodes[i].traffic->busy_ns >= 0);
 	}
 	host_destroy(host);
 }
@@ -318,7 +318,7 @@ TEST(test_worlds_side_by_side_do_what_they_do_alone)
 		assert_true(alone[i]->n > 1000);
 		host_assert_same(alone[i], together[i]);
 		host_assert_digests(alone[i], together[i], true);
-		assert_int_equal(alone[i]->world.lost, together[i]->world.lost);
+		assert_int_equal(alone[i]->world.traffic->counts.lost, together[i]->world.traffic->counts.lost);
 	}
 	host_assert_digests(alone[0], alone[2], true);
 	host_assert_digests(alone[0], alone[1], false); /* another seed */

@@ -46,3 +46,12 @@ void key_add_plugin(uint64_t key[2], const struct plugin_value *value, bool (*co
 	plugin_content(value, counts, &sink.sink);
 	end(&sink, key);
 }
+
+void key_add_content(
+	uint64_t key[2], void (*write)(const void *context, struct content_sink *sink), const void *context)
+{
+	struct key_sink sink;
+	begin(&sink, key);
+	write(context, &sink.sink);
+	end(&sink, key);
+}

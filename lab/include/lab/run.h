@@ -65,6 +65,7 @@ struct trace_sink;
 struct path_listener;
 struct model_cache;
 struct kept_links;
+struct taping;
 
 /* Learns of a run's first violation of safety when it happens, in the run's thread. */
 struct violation_listener {
@@ -93,6 +94,7 @@ struct run_request {
 	bool skips_totality; /* a run that ends with a lagging validator is not repeated, and has no `validators_behind` */
 	const struct decision_listener *decisions; /* workloads/decision_listener.h; NULL: none */
 	const struct scenario *settings; /* replace those of the point, but must give the same columns; NULL: they do not */
+	struct taping *taping;           /* lab/replay.h; NULL: the run is neither recorded nor replayed */
 };
 
 /* Runs one replication of one point. Fills `blocks`, which must be zeroed, and `summary`. Thread-safe for

@@ -8,5 +8,9 @@
  * 0}. */
 void key_add(uint64_t key[2], const void *bytes, size_t n);
 void key_add_plugin(uint64_t key[2], const struct plugin_value *value, bool (*counts)(const struct param *));
+/* Adds all that `write` gives to the sink (base/param_kind.h). */
+struct content_sink;
+void key_add_content(
+	uint64_t key[2], void (*write)(const void *context, struct content_sink *sink), const void *context);
 
 #endif

@@ -11,6 +11,7 @@
 
 struct digest {
 	void *state;
+	void (*before_flush)(struct digest *digest); /* may be NULL */
 	uint32_t n;
 	uint64_t records[DIGEST_BUFFER][2];
 };
