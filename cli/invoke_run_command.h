@@ -13,7 +13,8 @@ struct run_file {
 	bool quiet, force;
 	const int64_t *runs; /* only these runs, which ascend, whatever a stopping rule or a search says; or NULL */
 	size_t n_runs;
-	bool without_ranks; /* MPI can begin only once in a process */
+	bool simulates_in_full; /* struct run_all_request */
+	bool without_ranks;     /* MPI can begin only once in a process */
 };
 
 /* Prints only progress and errors. Returns the exit status. */

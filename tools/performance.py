@@ -104,6 +104,17 @@ def sweeps() -> None:
         print(f"{case['case']}: {case['bytes_per_item']:.0f} bytes for each item")
 
 
+def replays() -> None:
+    """A limit on the memory turns the replay off, and changes nothing else."""
+    tutorial = Path("docs/guide/tutorial.md").read_text().split("```yaml study.yaml\n")[1].split("```")[0]
+    with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+        file.write(tutorial)
+        file.flush()
+        for study in (file.name, "consensus", "three-attacks", "five-defences"):
+            replayed, full = (run(study, *more, repeat=3)[0] for more in ([], ["--set", "stop.memory=10GiB"]))
+            print(f"{'tutorial' if study == file.name else study}: {replayed:.3g} s, {full:.3g} s in full")
+
+
 def networks() -> None:
     print("bitcoin: {:.3g} s, {:.0f} MB".format(*run("networks/bitcoin", repeat=1)))
     print("ethereum: {:.3g} s, {:.0f} MB".format(*run("networks/ethereum-mainnet", repeat=1)))
@@ -136,7 +147,8 @@ def queue() -> None:
 
 SECTIONS: dict[str, Callable[[], None]] = {
     section.__name__: section
-    for section in (demo, starting, protocols, sizes, growth, sweeps, networks, applications, aggregators, queue)
+    for section in (demo, starting, protocols, sizes, growth, sweeps, replays, networks, applications, aggregators,
+                    queue)
 }
 
 if __name__ == "__main__":

@@ -8,11 +8,7 @@ struct sweep_header {
 	uint64_t n_folder, n_text; /* bytes of the two texts that follow, without their final 0 */
 	uint64_t verbose;
 	uint64_t whole; /* all tables are wanted, not only /runs */
-};
-
-/* Places [first, last) in the order in which runs are assigned. */
-struct run_range {
-	uint64_t first, last;
+	uint64_t simulates_in_full;
 };
 
 /* All points of a replication come first, then those of the next, so that points that share trained models stay

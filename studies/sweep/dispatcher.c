@@ -95,7 +95,8 @@ static void begin(struct dispatcher *dispatcher, unsigned worker, const char *ve
 	struct sweep_header sweep = {.n_folder = strlen(folder),
 		.n_text = strlen(text),
 		.verbose = dispatcher->request->verbose,
-		.whole = dispatcher->request->whole};
+		.whole = dispatcher->request->whole,
+		.simulates_in_full = dispatcher->request->simulates_in_full};
 	size_t n_bytes = sizeof(sweep) + sweep.n_folder + 1 + sweep.n_text + 1;
 	char *bytes = memory_zeroed(n_bytes, 1);
 	memcpy(bytes, &sweep, sizeof(sweep));

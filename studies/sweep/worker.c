@@ -17,7 +17,6 @@ struct worker {
 	const struct worker_settings *worker;
 	struct sweep_header sweep;
 	struct run_schemas schemas;
-	uint64_t n_points, n_replications;
 	pthread_mutex_t lock; /* of the content that follows, and of sending */
 	pthread_cond_t wake;
 	struct run_range runs; /* to be begun */
@@ -73,7 +72,8 @@ static void *receive_runs(void *context)
 	return NULL;
 }
 
-static uint64_t next_run(void *context)
+/* A thread takes its share of the runs at once, so that it can replay some of them. */
+static struct run_range next_runs(void *context)
 {
 	struct worker *state = context;
 	pthread_mutex_lock(&state->lock);
@@ -84,9 +84,11 @@ static uint64_t next_run(void *context)
 		}
 		pthread_cond_wait(&state->wake, &state->lock);
 	}
-	uint64_t run = run_at(state->runs.first++, state->n_points, state->n_replications);
+	const uint64_t n_left = state->runs.last - state->runs.first, n_threads = state->worker->n_threads;
+	const struct run_range runs = {state->runs.first, state->runs.first + (n_left + n_threads - 1) / n_threads};
+	state->runs.first = runs.last;
 	pthread_mutex_unlock(&state->lock);
-	return run;
+	return runs;
 }
 
 static void send_result(void *context, uint64_t run, const struct run_blocks *rows, const struct run_summary *summary)
@@ -143,20 +145,19 @@ static void work(struct worker *state, const struct scenario_file *file)
 {
 	pthread_t listener;
 	run_schemas_init(&state->schemas, file);
-	state->n_points = scenario_n_points(file);
-	state->n_replications = (uint64_t)scenario_point(file, 0)->replications;
 	pthread_mutex_init(&state->lock, NULL);
 	pthread_cond_init(&state->wake, NULL);
 	last_words = state->worker->last_words;
 	crash_watch(report_crash);
 	char why[512] = "a worker could not start a thread";
-	struct run_source source = {next_run, send_result, state};
+	struct run_source source = {next_runs, send_result, state};
 	struct run_all_request request = {
 		.file = file,
 		.schemas = &state->schemas,
 		.n_threads = state->worker->n_threads,
 		.n_processes = state->worker->n_processes,
 		.verbose = state->sweep.verbose,
+		.simulates_in_full = state->sweep.simulates_in_full,
 		.source = &source,
 		.progress = ignore,
 		.interrupted = never,

@@ -1,6 +1,7 @@
 names = [
   'fit_predictions',
   'learning',
+  'replay',
   'run_all',
   'shrink',
   'stopping_rule',

@@ -1,0 +1,130 @@
+#!/usr/bin/env python3
+"""A sweep has the same bytes with and without the replay, and for any number of threads, shards and MPI processes.
+
+Usage: test_replay.py [N [FIRST]]. $SYNOD is the program. The expected file comes from `--verbose`, which simulates every run
+in full. Many of the drawn settings let values change the traffic, so that replays depart at all stages of a run.
+studies/replay shows that such sweeps really are replayed.
+"""
+import json
+import os
+import random
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+PROTOCOLS = ["pbft", "pbft", "raft", "raft", "none", "central", "tendermint", "qbft", "hotstuff", "chained-hotstuff",
+             "jolteon", "monadbft", "streamlet", {"kind": "pbft", "batch_delay": "20 ms"},
+             {"kind": "pbft", "tentative": True}]
+ON_VALUES = ["honest", "random", "targeted", "gradient", "alie", "not-a-number", "sybil", "poisoning", "mimic"]
+ON_NODES = ["silent", "slow-primary", "equivocate", "lying-leader", "double-vote", "withhold", "campaign", "censor",
+            "replay", "crash-prone", "forge-certificate", "inflate-term"]
+SETTINGS = [
+    ("network", "loss", [0.01, 0.1]), ("network", "bandwidth", ["20 Mbit/s"]), ("network", "transport", ["tcp"]),
+    ("network", "topology", ["ring"]), ("node", "verify", ["200 us"]), ("node", "cores", [2]),
+    ("node", "execute", ["1 ms"]), ("workload", "quorum", [3]), ("workload", "deadline", ["60 ms"]),
+    ("workload", "queue", [3]), ("workload", "disputes", [True]), ("workload", "reports", ["sealed"]),
+    ("workload", "validation", ["tolerance"]), ("workload", "identities", ["open"]), ("stop", "time", ["300 ms"]),
+    ("stop", "events", [900]), ("audit", "share", [0.5])]
+MPIRUN = ["env", "OMPI_ALLOW_RUN_AS_ROOT=1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1", "mpirun", "--oversubscribe", "-n", "3"]
+
+
+def draw_fault(rng):
+    begin = rng.randrange(0, 200)
+    window = {"from": f"{begin} ms", **rng.choice([{}, {"until": f"{begin + rng.randrange(1, 900)} ms"}])}
+    whom = rng.choice([[0], [1], [2, 3], "leader"])
+    return {**window, **rng.choice([
+        {"kind": "crash", "nodes": whom}, {"kind": "crash", "nodes": whom}, {"kind": "isolate", "nodes": whom},
+        {"kind": "crash", "nodes": [0, 1], "every": "300 ms", "lasts": "50 ms"}, {"kind": "loss", "probability": 0.05},
+        {"kind": "corrupt", "probability": 0.05}, {"kind": "partition", "groups": [[0, 1]]},
+        {"kind": "duplicate", "probability": 0.2}, {"kind": "reorder"}, {"kind": "slow-link", "delay": "40 ms"}])}
+
+
+def draw_attack(rng):
+    attack = {"kind": rng.choice(ON_VALUES), "count": rng.choice([1, 2])}
+    return {**attack, **rng.choice([{}, {}, {"heard_by": "half"}, {"from": f"{rng.randrange(200)} ms"}])}
+
+
+def draw_scenario(rng):
+    scenario = {
+        "seed": rng.randrange(10**6), "replications": rng.choice([1, 2]), "validators": rng.choice([4, 5, 7]),
+        "protocol": rng.choice(PROTOCOLS), "stop": {"items": rng.randrange(3, 25)},
+        "network": {"latency": rng.choice(["10 ms", {"kind": "lognormal", "median": "10 ms", "sigma": 0.5}])},
+        "workload": {"kind": "dimweight", "arrivals": rng.choice(["20 /s", "100 /s"])},
+        "predictor": {"kind": "linear", "train": 40}, "attacks": [draw_attack(rng)],
+        "faults": [draw_fault(rng) for _ in range(rng.choice([0, 0, 1, 1, 2]))],
+        "record": rng.sample(["decisions", "predictions", "transactions", "validators", "series"], rng.randrange(3))}
+    for section, key, values in rng.sample(SETTINGS, rng.randrange(4)):
+        scenario.setdefault(section, {})[key] = rng.choice(values)
+    if rng.random() < 0.35:
+        scenario["attacks"].append({"kind": rng.choice(ON_NODES), "nodes": rng.choice([[0], [1], "leader"])})
+    if rng.random() < 0.15:
+        scenario["rewards"] = "equal"
+    axes = {"aggregator": rng.sample(["mean", "median", "trimmed-mean", "krum", "midpoint"], 2),
+            "scorer": rng.sample(["none", "mad", "reputation", "z-score"], 2),
+            "attacks.0.kind": rng.sample(ON_VALUES, 3), "attacks.0.count": [0, 1, 2],
+            "attacks.0.from": ["0 s", "90 ms"], "network.loss": [0, 0.03]}
+    scenario["sweep"] = {key: axes[key] for key in rng.sample(list(axes), rng.choice([2, 2, 3]))}
+    return scenario
+
+
+def synod(*words, before=()):
+    return subprocess.run([*before, os.environ["SYNOD"], *words], capture_output=True, text=True, check=False)
+
+
+def content(done):
+    path = Path("out.h5")
+    assert path.exists(), done.stderr
+    found = path.read_bytes()
+    path.unlink()
+    return found
+
+
+def run(*words, before=()):
+    return synod("run", "s.yaml", "-q", "--no-table", *words, before=before)
+
+
+def merged(n_shards):
+    names = [f"shard{i}.h5" for i in range(n_shards)]
+    for i, name in enumerate(names):
+        run("-j1", "--force", "--shard", f"{i}/{n_shards}", "-o", name)
+    return synod("merge", *names, "-o", "out.h5")
+
+
+def wrong_ways(case, has_mpi):
+    rng = random.Random(case)
+    while not Path("out.h5").exists():  # until a scenario is not refused
+        Path("s.yaml").write_text(json.dumps(draw_scenario(rng)))
+        done = run("-j1", "--verbose", "-o", "out.h5")
+        assert done.returncode == 2 or Path("out.h5").exists(), done.stderr
+    expected = content(done)
+    ways = {"one thread": lambda: run("-j1", "-o", "out.h5")}
+    if has_mpi and case % 20 == 19:
+        ways["MPI"] = lambda: run(f"-j{rng.choice([1, 2])}", "-o", "out.h5", before=MPIRUN)
+    elif case % 4 == 1:
+        ways["shards"] = lambda: merged(rng.choice([2, 3]))
+    elif case % 4 == 3:
+        ways["threads"] = lambda: run(f"-j{rng.choice([2, 3, 5])}", "-o", "out.h5")
+    return [name for name, way in ways.items() if content(way()) != expected]
+
+
+def main():
+    n_cases = int(sys.argv[1]) if len(sys.argv) > 1 else 2000
+    first = int(sys.argv[2]) if len(sys.argv) > 2 else 0
+    has_mpi = shutil.which("mpirun") is not None and Path(os.environ["SYNOD"]).with_name("synod-mpi.so").exists()
+    n_wrong = 0
+    for case in range(first, first + n_cases):
+        wrong = wrong_ways(case, has_mpi)
+        if wrong:
+            print(f"case {case} has other bytes with {' and '.join(wrong)}: {Path('s.yaml').read_text()}", flush=True)
+        n_wrong += bool(wrong)
+    if n_wrong > 0:
+        sys.exit(f"{n_wrong} of {n_cases} sweeps differ from their full runs.")
+    print(f"All {n_cases} sweeps have the bytes of their full runs{'' if has_mpi else ' (MPI was not tried)'}.")
+
+
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory() as folder:
+        os.chdir(folder)
+        main()
