@@ -189,6 +189,24 @@ TEST(requests_without_payload_are_named_on_slow_links)
 	expect("$SYNOD run s.yaml --set workload.size=0B 2>&1 | grep -c 'no payload'", 1, "0");
 }
 
+TEST(outputs_without_a_line_of_defaults_get_its_remarks_as_a_note)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: requests\nnetwork: {bandwidth: 1 Gbit/s}\nstop: {items: 5}\n");
+	expect("$SYNOD run s.yaml --force -o s.h5 2>&1 | grep -c 'no payload'", 0, "1\n");
+	expect("$SYNOD run s.yaml --json 2>&1 >/dev/null", 0, "`workload.size` is 0 B (requests have no payload");
+	expect("$SYNOD show s.h5 --summary --csv 2>&1 >/dev/null", 0, "no payload");
+	expect("$SYNOD show s.h5 --notes --json", 0, "default-remark");
+}
+
+TEST(a_training_on_a_central_server_names_the_blob_store)
+{
+	write_file("s.yaml", "validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 2}\n");
+	expect("$SYNOD run s.yaml | grep '^defaults'", 0, "`workload.server` is replicated (`central` then pays");
+	expect("$SYNOD run s.yaml --set workload.server=plain | grep -c workload.server", 1, "0");
+	expect("$SYNOD run s.yaml --set protocol=raft | grep -c workload.server", 1, "0");
+}
+
 TEST(the_messages_of_a_timer_are_named)
 {
 	write_file("s.yaml",

@@ -115,7 +115,9 @@ TEST(a_study_of_errors_names_the_bound_of_corruption_and_no_batching)
 TEST(a_closed_loop_says_if_it_has_one_client)
 {
 	write_file("t.yaml", "validators: 3\nworkload: requests\nstop: {items: 9}\nsweep: {protocol: [raft, central]}\n");
-	expect("$SYNOD run t.yaml --kpi throughput_per_s", 0, "There is one client");
+	expect("$SYNOD run t.yaml --kpi throughput_per_s | tail -n 1", 0, "results: `workload.clients` is 1, so");
+	expect("$SYNOD run t.yaml --kpi latency_mean_s | grep -c workload.clients", 1, "0");
+	expect("$SYNOD run t.yaml --kpi throughput_per_s --set workload.clients=1", 0, "There is one client");
 	expect("$SYNOD run t.yaml --kpi throughput_per_s --set workload.clients=3", 0, "Clients wait");
 }
 

@@ -62,7 +62,7 @@ TEST(spelling_changes_neither_settings_nor_notes)
 		"validators: 4\nworkload: requests\nstop: {items: 3}\nnetwork: {latency: 10 ms}\n"
 		"faults: [{kind: crash, nodes: [3]}]\nsweep: {protocol: [raft, pbft], faults.0.from: [1 ms, 20 s]}\n");
 	write_file("b.yaml",
-		"stop: {items: 3}\nvalidators: 4\nworkload: {kind: requests, clients: 1}\nseed: 1\n"
+		"stop: {items: 3}\nvalidators: 4\nworkload: {kind: requests, size: 0 B}\nseed: 1\n"
 		"network: {latency: {kind: constant, value: 0.01 s}}\nfaults: [{kind: crash, nodes: [3]}]\n"
 		"sweep: {protocol.kind: [raft, pbft], faults.0.from: [0.001 s, 20000ms]}\n");
 	expect(

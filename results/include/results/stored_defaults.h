@@ -38,6 +38,9 @@
 /* The outages of a training's blob store are treated as a timer. */
 #define DEFAULT_OF_STORE "workload.store.availability"
 
+/* A single client is named only below a table that shows the throughput. */
+#define DEFAULT_OF_CLIENTS "workload.clients"
+
 /* This key stands for the `count` of any attack that states it as `f`. Its owner is the protocol. */
 #define DEFAULT_COUNT_OF_F "count"
 
