@@ -1,0 +1,16 @@
+/* Lets a scenario file keep the settings that lab/point_settings.h derives from it, and free them when it is closed. */
+#ifndef SCENARIOS_STORED_SETTINGS_H
+#define SCENARIOS_STORED_SETTINGS_H
+
+struct scenario_file;
+struct point_settings;
+
+struct stored_settings {
+	struct point_settings *settings; /* NULL at first */
+	void (*destroy)(struct point_settings *settings);
+};
+
+/* They are no part of the scenario, so they can be set for a constant file too. */
+struct stored_settings *scenario_stored_settings(const struct scenario_file *file);
+
+#endif
