@@ -25,11 +25,14 @@ CHANGES = {
              7: "votes count whatever their digest", 8: "there is no commit phase",
              13: "view changes omit null requests",
              14: "the certificate with fewer signers that were once silent for 16 instances wins",
+             16: "the batch that most view changes report wins",
+             17: "a new view skips the prepares of batches that have a certificate",
              19: "a replica that prepares a batch again keeps its old certificate",
              0: "nothing has changed"},
     "raft": {9: "a restart forgets the vote", 10: "a priority overrides the check of logs",
              11: "old terms are committed by counting", 12: "the leader answers reads locally",
              15: "a leader that returns uses its own last entry as the no-op",
+             18: "a candidate does not count servers that were silent for 16 entries while it led",
              0: "nothing has changed"}}
 DIFF = Path(__file__).resolve().with_name("unsafe.diff")
 SCHEDULES = DIFF.with_name("unsafe")
