@@ -28,7 +28,8 @@ void draw_late_schedule(const struct frame *frames, uint64_t seed, uint64_t run,
 
 /* Does the scenario leave it to the schedule when its clients ask? */
 bool draws_arrivals(const struct frame *frame);
-void draw_poisson_arrivals(struct drawing *drawing, double rate_per_s);
+/* `kind` is an arrival process that needs only a rate. */
+void draw_steady_arrivals(struct drawing *drawing, const char *kind, double rate_per_s);
 
 /* The validators that may lie: as many as the protocol tolerates, or fewer. */
 uint64_t draw_liars(struct writer *writer);
@@ -42,10 +43,15 @@ void draw_scene(struct writer *writer);
 void draw_chaos_scene(struct writer *writer);
 /* Adds one more fault to a scene, with others that belong to it. */
 void draw_scene_fault(struct writer *writer);
+/* Can any validator be elected, and may a step begin its campaign? */
+bool has_elections(const struct drawing *drawing);
+void draw_campaign(struct drawing *drawing, sim_time at_ns, uint64_t node);
 /* Adds a change of members, or up to two elections or transfers of the lead, which overlap and end views early. */
 void draw_steps(struct writer *writer, sim_time at_ns);
 /* Adds many such steps in quick succession, unless each would double the timeouts. */
 void draw_race(struct writer *writer, sim_time at_ns);
+/* Drops all messages of these kinds, a bit each, from this time until the end of the span. */
+void drop_kinds(struct writer *writer, uint64_t kinds, sim_time from_ns);
 /* Drops some kinds of messages by which validators catch up, from this time until the end of the span. */
 void hinder_catching_up(struct writer *writer, sim_time from_ns);
 /* Adds chaos from this time until the end of the span. */

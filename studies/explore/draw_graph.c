@@ -20,7 +20,7 @@ void draw_full_blocks(struct writer *writer, uint32_t n_rounds)
 	}
 	writer->schedule->n_clients = drawing->n_validators;
 	writer->schedule->n_items = drawing->n_validators * n_rounds;
-	draw_poisson_arrivals(drawing, drawing->n_validators / sim_time_to_s(drawing->round_ns));
+	draw_steady_arrivals(drawing, "poisson", drawing->n_validators / sim_time_to_s(drawing->round_ns));
 }
 
 /* Delays the author's messages of one round, to all others or to some. Each doubling of the delay is equally likely. */

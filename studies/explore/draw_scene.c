@@ -127,7 +127,12 @@ static bool may_campaign(const struct drawing *drawing)
 	return (drawing->shape->steps >> STEP_CAMPAIGN & 1) != 0 && !drawing->has_leases;
 }
 
-static void draw_campaign(struct drawing *drawing, sim_time at_ns, uint64_t node)
+bool has_elections(const struct drawing *drawing)
+{
+	return may_campaign(drawing) && (drawing->shape->steps >> STEP_TRANSFER & 1) != 0;
+}
+
+void draw_campaign(struct drawing *drawing, sim_time at_ns, uint64_t node)
 {
 	draw_fault_named(drawing, "step");
 	put_moment(drawing, "at", at_ns);
@@ -175,22 +180,16 @@ void draw_scene_fault(struct writer *writer)
 	}
 }
 
-/* Validators that catch up with the others would mend most of what a scene breaks. */
-void hinder_catching_up(struct writer *writer, sim_time from_ns)
+void drop_kinds(struct writer *writer, uint64_t kinds, sim_time from_ns)
 {
 	struct drawing *drawing = &writer->drawing;
 	const struct frame *frame = writer->frame;
 	const char *const *names = frame->protocol->message_names;
-	double share = random_unit(&drawing->stream) * 2;
-	/* A protocol may need its other kinds to get anywhere. */
-	uint64_t kinds = 0,
-			 candidates = draw_fitted(drawing, FITTED_HINDERS_ONLY_NEWS) ? frame->announcing_kinds : UINT64_MAX;
+	uint64_t existing = 0;
 	for (uint32_t kind = 0; kind < 64 && names[kind] != NULL; kind++) {
-		bool usual = ((frame->usual_kinds & ~frame->announcing_kinds) >> kind & 1) != 0,
-			 recovers = (frame->recovery_kinds >> kind & 1) != 0;
-		kinds |= (uint64_t)(!usual && draw_chance(drawing, recovers ? share / 8 : share)) << kind;
+		existing |= UINT64_C(1) << kind;
 	}
-	kinds &= candidates;
+	kinds &= existing;
 	if (messages_are_open(frame->protocol->messages)) {
 		kinds &= ~UINT64_C(1); /* the name of the first kind means all messages */
 	}
@@ -206,6 +205,24 @@ void hinder_catching_up(struct writer *writer, sim_time from_ns)
 		}
 		put_moment(drawing, "until", drawing->span_ns);
 	}
+}
+
+/* Validators that catch up with the others would mend most of what a scene breaks. */
+void hinder_catching_up(struct writer *writer, sim_time from_ns)
+{
+	struct drawing *drawing = &writer->drawing;
+	const struct frame *frame = writer->frame;
+	const char *const *names = frame->protocol->message_names;
+	double share = random_unit(&drawing->stream) * 2;
+	/* A protocol may need its other kinds to get anywhere. */
+	uint64_t kinds = 0,
+			 candidates = draw_fitted(drawing, FITTED_HINDERS_ONLY_NEWS) ? frame->announcing_kinds : UINT64_MAX;
+	for (uint32_t kind = 0; kind < 64 && names[kind] != NULL; kind++) {
+		bool usual = ((frame->usual_kinds & ~frame->announcing_kinds) >> kind & 1) != 0,
+			 recovers = (frame->recovery_kinds >> kind & 1) != 0;
+		kinds |= (uint64_t)(!usual && draw_chance(drawing, recovers ? share / 8 : share)) << kind;
+	}
+	drop_kinds(writer, kinds & candidates, from_ns);
 }
 
 /* True: a round trip now takes longer than a timeout. */
@@ -293,8 +310,7 @@ void draw_scene(struct writer *writer)
 																	 : draw_below(drawing, 6);
 	scene->n_views = 1 + draw_below(drawing, 2U << draw_below(drawing, 3));
 	/* Where the lead can go to any validator, a view may have several candidates. */
-	const bool elects = may_campaign(drawing) && (drawing->shape->steps >> STEP_TRANSFER & 1) != 0;
-	if (elects && drawing->n_validators > 2 && draw_fitted(drawing, FITTED_CONTESTED_ELECTION)) {
+	if (has_elections(drawing) && drawing->n_validators > 2 && draw_fitted(drawing, FITTED_CONTESTED_ELECTION)) {
 		draw_contested_election(writer);
 		return;
 	}

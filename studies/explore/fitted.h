@@ -4,6 +4,8 @@
  * the search finds these in few runs. Its success on them therefore overstates its success on other flaws. After a change,
  * compare `./dev flaws` and `./dev planted`: the runs that a flaw needs differ tenfold between seeds.
  *
+ * The numbers of planned schedules were chosen with the unsafe variants in view: compare `./dev measure planted variants`.
+ *
  * Each kind of fault draws its own settings, in its function `draw`. Those of `chaos` were fitted in the same way. */
 #ifndef LAB_EXPLORE_FITTED_H
 #define LAB_EXPLORE_FITTED_H
@@ -105,6 +107,39 @@ enum fitted_percent {
 	FITTED_BRANCH_ADDS_STEPS = 20, /* a few steps follow */
 	FITTED_BRANCH_ADDS_RACE = 8,   /* otherwise, many steps follow in quick succession */
 
+	/* Planned schedules (plans.c); tried on changes to the view change of PBFT and to the elections of Raft */
+	FITTED_PLANS_LARGE = 20,     /* the cluster is larger than the smallest one */
+	FITTED_PLANS_LARGE_CFT = 45, /* the same for a protocol without liars, whose clusters are smaller */
+	FITTED_HAS_HISTORY = 45,     /* a faulty history precedes the turns */
+	FITTED_KEEPS_PLANS = 75,     /* a run goes on from a known state */
+	FITTED_BORROWS_PLANS = 20,   /* it adds a history to the state's schedule, or removes one */
+	FITTED_OTHER_SETTING = 20,   /* otherwise, it still draws another setting */
+	FITTED_OTHER_HISTORY = 30,   /* it draws another history */
+	FITTED_PLANS_AGAIN = 25,     /* the turn that has led to the state gets a new plan, too */
+
+	/* Their pieces (draw_plans.c) */
+	FITTED_TIGHT_QUORUMS = 80,         /* a larger cluster is the smallest that tolerates one more fault */
+	FITTED_PLANS_TWINS = 80,           /* the liars are twins */
+	FITTED_NO_CATCHING_UP = 85,        /* all messages by which validators catch up are lost */
+	FITTED_LOSES_REQUEST = 30,         /* a validator misses its first request */
+	FITTED_SPARES_LEADER = 85,         /* validator 0 is not faulty in a history */
+	FITTED_ONE_FAULTY = 25,            /* only one validator is faulty, even if more are tolerated */
+	FITTED_FAULTY_TO_ALL = 80,         /* the fault concerns its links to all others */
+	FITTED_HEALS_EARLIER = 15,         /* the fault ends before the history does */
+	FITTED_HEALS_LATER = 35,           /* otherwise, it lasts into the first turns */
+	FITTED_FIRST_LEAVES_OUT = 30,      /* the first view does not hear a few validators */
+	FITTED_LEAVES_OUT = 85,            /* the same for a later view */
+	FITTED_LEFT_OUT_DEAF = 60,         /* these validators miss its steps, too */
+	FITTED_CUTS_RECOVERY = 10,         /* the step that reaches only a few belongs to the view change */
+	FITTED_ONE_INSTANCE = 10,          /* a step is lost in only one instance */
+	FITTED_STEP_COMES_LATE = 10,       /* a step arrives in a later turn */
+	FITTED_VIEW_RESTARTS = 8,          /* validators restart after a step of a view */
+	FITTED_TERM_HAS_PARTITION = 75,    /* a few validators are cut off during a term */
+	FITTED_MINORITY_CAMPAIGNS = 20,    /* one of them is the candidate */
+	FITTED_TERM_ENDS_EARLY = 80,       /* the links fail within the first round trips of a term */
+	FITTED_TERM_WITHOUT_REQUESTS = 35, /* no request reaches the leader of a term */
+	FITTED_TERM_RESTARTS = 20,         /* validators restart after a term */
+
 	/* Simple lies (lie_cases.c) */
 	FITTED_COMBINES_LIE = 75, /* after the first pass through all lies, a run combines a known one with other faults */
 	FITTED_CHOOSES_ACCEPTED = 50, /* its state is one of an accepted lie, and not just any state after a lie */
@@ -126,6 +161,15 @@ enum fitted_count {
 	FITTED_WEIGHT_ORDINARY = 2, /* the factors of a danger's rank, by its course (rivals.h) */
 	FITTED_WEIGHT_BACKWARDS = 3,
 	FITTED_WEIGHT_TAKING_TURNS = 5,
+};
+
+/* Planned schedules (plans.h). */
+enum fitted_plans {
+	FITTED_PLANNED_ITEMS = 5, /* the most, apart from those of a history */
+	FITTED_PLANNED_CLIENTS = 3,
+	FITTED_FIRST_TURNS = 2,        /* a schedule that keeps no plans has so many more new turns */
+	FITTED_COMPARED_HOLDINGS = 3,  /* the rarest of so many states is chosen */
+	FITTED_SCHEDULES_OF_STATE = 3, /* the most that are kept for equal holdings */
 };
 
 /* Scenes for graphs (draw_graph.c); tried on flaws in Mahi-Mahi and Sailfish. */

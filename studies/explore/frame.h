@@ -46,7 +46,8 @@ struct frame {
 	struct first_message {
 		uint32_t view; /* 1 if it has a view above 0, otherwise 0 */
 		sim_time sent_ns;
-	} first; /* of the protocol, in a run without faults */
+		bool lasts; /* no message has a later view */
+	} first;        /* of the protocol, in a run without faults */
 	struct kinds {
 		const struct plugin *all[PLUGINS_MAX];
 		bool is_grave[PLUGINS_MAX]; /* the attack tells receivers different things, or falsifies proofs */

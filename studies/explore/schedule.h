@@ -17,8 +17,26 @@ struct scene {
 	uint32_t chosen[2];           /* the validators that most faults concern */
 };
 
+#define PLANNED_TURNS 8
+
+/* The pieces of a planned schedule (plans.h). Each is the number of the run that first drew it. */
+struct plans {
+	uint64_t roles;   /* the size of the cluster, and the liars */
+	uint64_t setting; /* the point of the sweep, the seed, and the faults of all turns */
+	uint64_t history;
+	uint64_t turns[PLANNED_TURNS];
+	uint32_t n; /* of the turns; 0: the schedule is not planned */
+	bool is_large, has_history;
+	/* These follow from the pieces: */
+	uint64_t faulty;          /* the validators that are faulty in the history */
+	uint32_t n_earlier_items; /* of the history */
+	sim_time begin_ns;        /* of the first turn */
+	sim_time period_ns;       /* of each turn; 0: the turns are views */
+};
+
 struct schedule {
 	struct scene scene;
+	struct plans plans;
 	uint64_t seed, point;
 	uint32_t n_validators, n_clients, n_items; /* n_clients 0: gateways, one for each validator */
 	uint64_t n_events;                         /* the most; 0: any number */

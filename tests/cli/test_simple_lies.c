@@ -173,7 +173,7 @@ TEST(the_search_sends_the_messages_of_another_role)
 
 TEST(an_attacker_votes_for_its_imitated_proposal)
 {
-	expect("RUNS=1280 sh $SOURCE/tests/soak/checks.sh $SYNOD simplex.first-of-each", 0, "(agreement)");
+	expect("RUNS=1536 sh $SOURCE/tests/soak/checks.sh $SYNOD simplex.first-of-each", 0, "(agreement)");
 }
 
 TEST(the_search_names_what_it_never_tries)

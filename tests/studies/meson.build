@@ -1,6 +1,7 @@
 names = [
   'fit_predictions',
   'learning',
+  'plans',
   'replay',
   'run_all',
   'shrink',
