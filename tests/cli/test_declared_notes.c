@@ -44,7 +44,8 @@ TEST(each_variant_names_its_own_points)
 		"validators: 7\nprotocol: raft\nworkload: readings\nstop: {items: 20}\nattacks: [{kind: random, nodes: [0, 1]}]\n"
 		"zip: {workload.quorum: [3, auto], faults: [[], [{kind: crash, nodes: [4, 5, 6]}]]}\n"
 		"network: {latency: {kind: lognormal, median: 9 ms, sigma: 0.5}}\n");
-	expect("$SYNOD run two.yaml -q | grep 'outside the range'", 0, "Also, workload.quorum auto: crashes are the cause");
+	expect("$SYNOD run two.yaml -q | grep 'workload.quorum 3: .* The quorum is .* Also, workload.quorum auto: '", 0,
+		"Crashes are the cause");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
