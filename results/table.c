@@ -103,9 +103,12 @@ union cell block_get(const struct block *block, const struct table_schema *schem
 int schema_find_text(const struct table_schema *schema, const char *name)
 {
 	for (size_t i = 0; i < schema->n_columns; i++) {
+		if (schema->columns[i].type != COLUMN_STRING) {
+			continue;
+		}
 		const char *own = schema->columns[i].name;
 		own += strncmp(own, YIELDED_PREFIX, strlen(YIELDED_PREFIX)) == 0 ? strlen(YIELDED_PREFIX) : 0;
-		if (schema->columns[i].type == COLUMN_STRING && strcmp(own, name) == 0) {
+		if (strcmp(own, name) == 0) {
 			return (int)i;
 		}
 	}

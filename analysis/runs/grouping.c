@@ -42,12 +42,19 @@ size_t frame_number(const struct frame *frame, const bool *selected, uint64_t bi
 	size_t *sorted = memory_zeroed(frame->n_rows, sizeof(*sorted)), n_sorted = 0, n = 0;
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		of_row[row] = SIZE_MAX;
-		if (selected == NULL || selected[row]) {
+		if (selected != NULL && !selected[row]) {
+			continue;
+		}
+		/* The replications of a point follow each other, and only the first needs sorting. */
+		if (n_sorted > 0 && compare_factors(frame, bits, sorted[n_sorted - 1], row) == 0) {
+			of_row[row] = sorted[n_sorted - 1];
+		} else {
 			sorted[n_sorted++] = row;
 		}
 	}
 	sort_stable_with(sorted, n_sorted, sizeof(*sorted), compare_rows, &(struct order){frame, bits});
-	for (size_t i = 0; i < n_sorted; i++) { /* `of_row` first has the first row of each setting */
+	for (size_t i = 0; i < n_sorted;
+		 i++) { /* `of_row` first has an earlier row with the same setting, or the row itself */
 		const bool begins = i == 0 || compare_factors(frame, bits, sorted[i - 1], sorted[i]) != 0;
 		of_row[sorted[i]] = begins ? sorted[i] : of_row[sorted[i - 1]];
 	}

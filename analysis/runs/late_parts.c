@@ -36,9 +36,12 @@ bool frame_ends_before(const struct frame *frame, size_t row, const char *time)
 {
 	char *unit;
 	const double number = strtod(time, &unit), time_s = number * unit_ratio(unit + strspn(unit, " "), "s");
+	if (!(time_s > 0)) {
+		return false;
+	}
 	const double after_s = time_s - end_s(frame, row);
 	if (fabs(after_s) < 1e-9) { /* a fault that stalls a run for good ends it at once */
-		return time_s > 0 && frame->outcomes[row].verdict == VERDICT_COMPLETED;
+		return frame->outcomes[row].verdict == VERDICT_COMPLETED;
 	}
 	return after_s > 0;
 }
