@@ -81,4 +81,29 @@ def dev_passes(meson_status, counts_said):
 assert dev_passes(0, "3 0 1")
 for case in [(1, "3 0 0"), (1, ""), (0, ""), (0, "0 0 0"), (0, "0 0 2"), (0, "3 1 0")]:
     assert not dev_passes(*case), case
-print("[  PASSED  ] 3 test(s).")
+
+
+def changed_by(edits):
+    """Asks ./dev which files have changed, after the edits have moved them into the folder `new`."""
+    function = re.search(r"^changed_since\(\) \{.*?^\}", Path(sys.argv[1], "dev").read_text(), re.S | re.M)[0]
+    with tempfile.TemporaryDirectory() as folder:
+        def shell(script):
+            return subprocess.check_output(["sh", "-ec", script], cwd=folder, text=True)
+
+        for name in edits:
+            lines = "".join(f"int {name}_{i};\n" for i in range(9))
+            Path(folder, name + ".c").write_text('#include "a.h"\nint first;\n' + lines)
+        tree = shell("git init -q 2>/dev/null; git add .; git write-tree; mkdir new; mv *.c new").strip()
+        for name, edit in edits.items():
+            path = Path(folder, "new", name + ".c")
+            path.write_text(edit(path.read_text()))
+        return shell(f"git add .\n{function}\nchanged_since {tree}").split()
+
+
+assert changed_by({
+    "moved": lambda text: text,
+    "new_path": lambda text: text.replace("a.h", "new/a.h"),
+    "other_header": lambda text: text.replace("a.h", "new/b.h"),
+    "reordered": lambda text: text.replace("int first;\n", "") + "int first;\n",
+}) == ["new/other_header.c", "new/reordered.c"]
+print("[  PASSED  ] 4 test(s).")
