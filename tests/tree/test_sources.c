@@ -274,20 +274,18 @@ TEST(structs_of_the_lab_are_small)
 	expect_none();
 }
 
-/* The folders of the laboratory, from the lowest up: a folder calls itself and those before it. lab/ itself stands for
- * the files that lie directly in it. */
+/* The folders of the laboratory, from the lowest up: a folder calls itself and those before it. Folders in one string may
+ * call each other, and each stands for the files that lie directly in it. */
 static const char *const lab_folders[] = {
 	"lab/theory", "lab/measure", "lab/watch", "lab/trace", "lab", "studies/sweep", "studies/explore"};
 
 /* The place of a file's folder in lab_folders; their number for all other files. */
 static size_t lab_rank(const char *path)
 {
+	char folder[200];
+	snprintf(folder, sizeof(folder), "%.*s", (int)(source_name(path) - 1 - path), path);
 	size_t rank = 0;
-	while (rank < COUNT(lab_folders)) {
-		size_t n = strlen(lab_folders[rank]);
-		if (strncmp(path, lab_folders[rank], n) == 0 && path[n] == '/' && strchr(path + n + 1, '/') == NULL) {
-			break;
-		}
+	while (rank < COUNT(lab_folders) && !has_word(lab_folders[rank], folder)) {
 		rank++;
 	}
 	return rank;
