@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints base/declared_notes.c with other letters in the text of each note, but with the same placeholders.
+"""Prints base/vocabulary/declared_notes.c with other letters in the text of each note, but with the same placeholders.
 
     reword_notes.py FILE
 """

@@ -22,7 +22,7 @@ PARSERS = {
     "tables": r"(?<!tests/)tables/\w+",
     "journals": r"results/journal\w*",
     "archives": r"results/archive/(zip|verify|figure_origin)",
-    "conditions": r"base/(condition|claim_form)|results/where",
+    "conditions": r"base/vocabulary/(condition|claim_form)|results/where",
     "lines": r"protocols/external/(external|line_formats|maelstrom_services|program_reports)|workloads/program",
 }
 INIT = '{"dest":"synod","body":{"type":"init_ok","clock":true,"resets":true}}\ndone\n'

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Each note is declared once in base/declared_notes.c, is used, and gets a phrase for each of its placeholders.
+"""Each note is declared once in vocabulary/declared_notes.c, is used, and gets a phrase for each of its placeholders.
 
     test_notes.py SOURCE
 """
@@ -72,8 +72,8 @@ def main(root):
     paths = [path for folder in FOLDERS for path in (root / folder).rglob("*.c")]
     sources = {str(path.relative_to(root)): path.read_text() for path in paths}
     users = {path: text for path, text in sources.items() if re.search("NOTE|outside_(note|remark)", text)}
-    found = list(faults(sources["base/declared_notes.c"], users))
-    n_codes = len(re.findall(r'\bON_(?:RUN|SWEEP)\("', sources["base/declared_notes.c"]))
+    found = list(faults(sources["base/vocabulary/declared_notes.c"], users))
+    n_codes = len(re.findall(r'\bON_(?:RUN|SWEEP)\("', sources["base/vocabulary/declared_notes.c"]))
     if n_codes > CODES_MAX:
         found.append(f"there are {n_codes} codes of notes, but at most {CODES_MAX} are allowed")
     sys.exit("\n".join(found) or None)

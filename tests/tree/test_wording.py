@@ -29,7 +29,7 @@ EXCEPTIONS = {
     "cli/references.c": "it reads BibTeX",
     "cli/shipped_scenarios.c": "it reads a heading of scenarios/seconds.csv",
     "analysis/rankings/attack_ranking.c": "it reads YAML",
-    "base/facts.c": "it reads the language of facts",
+    "base/vocabulary/facts.c": "it reads the language of facts",
     "cli/list_facts.c": "it reads the language of facts",
     "studies/explore/attack_space.c": "it looks for a fact",
     "scenarios/reader/when.c": "it reads the conditions of parameters",

@@ -4,7 +4,7 @@
  *
  *     .facts = "needs vectors, weighs by stake, depends on units if bin > 0"
  *
- * Commas separate the phrases. A phrase is "needs THING", "offers THING" or a trait. base/facts.c has the tables of all
+ * Commas separate the phrases. A phrase is "needs THING", "offers THING" or a trait. base/vocabulary/facts.c has the tables of all
  * things and traits. After `if` follow conditions on the plugin's own parameters, joined by `and`: "KEY = A|B" or
  * "KEY != A|B" for choices, switches and numbers, and "KEY > NUMBER". A plugin also has the facts of the plugins in its
  * settings. Scripts call `declare` with the same phrases.

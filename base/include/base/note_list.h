@@ -1,6 +1,6 @@
 /* Notes about a run or a sweep.
  *
- * base/declared_notes.c declares each note once. NOTE fills in its text, and a struct note_list collects the notes of a run
+ * base/vocabulary/declared_notes.c declares each note once. NOTE fills in its text, and a struct note_list collects the notes of a run
  * or a sweep. A result file stores a list as two strings: the texts, and their records in the same order. A record consists
  * of words: the note's code, the KPIs that it concerns, and `variant=DIGEST` if the declaration has variants. */
 #ifndef BASE_NOTE_LIST_H
