@@ -1,11 +1,11 @@
 /* See needed_validators.h. The validators are left out from the busiest down, until a quorum, a reply or the leader is missing. */
 #include "needed_validators.h"
 
-#include "clients.h"
+#include "clients/clients.h"
 #include "measure/measure.h"
 #include "membership/membership.h"
-#include "replicas.h"
-#include "stragglers.h"
+#include "replicas/replicas.h"
+#include "clients/stragglers.h"
 #include "watch/members.h"
 #include "watch/reachable_quorum.h"
 #include "watch/watch.h"

@@ -1,6 +1,6 @@
 /* See progress.h. */
 #include "progress.h"
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "lab.h"
 
 #include "base/facts.h"

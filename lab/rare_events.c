@@ -13,7 +13,7 @@
 #include "rare_events.h"
 
 #include "base/memory.h"
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "sim/random.h"
 #include "watch/watch.h"
 

@@ -1,7 +1,7 @@
 /* The accuracy of decided values. */
 
 #include "environment.h"
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "kpis.h"
 #include "workloads/worst_case.h"
 

@@ -1,10 +1,10 @@
 #include "final_wait.h"
 
 #include "base/memory.h"
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "measure.h"
 #include "watch/watch.h"
-#include "transaction_store.h"
+#include "clients/transaction_store.h"
 
 static struct spent_by spent_so_far(const struct world *world, uint32_t validator)
 {

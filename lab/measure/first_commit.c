@@ -2,10 +2,10 @@
  *
  * They cost a pass over each instance, so only runs with a mempool or with `kpi.first_commit` have them. The warm-up may be
  * unknown until the end, so each instance keeps a sample. */
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "kpis.h"
 #include "measure.h"
-#include "replicas.h"
+#include "replicas/replicas.h"
 #include "watch/watch.h"
 
 #define AHEAD 16 /* requests are prefetched, since those of a batch may lie far apart */

@@ -1,6 +1,6 @@
 /* KPIs of the cost of the simulation itself. */
 #include "kpis.h"
-#include "transaction_store.h"
+#include "clients/transaction_store.h"
 
 KPI_IS(events, run->lab->world.events)
 KPI_IS(simulated, sim_time_to_s(run->lab->world.now))

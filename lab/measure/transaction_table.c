@@ -3,7 +3,7 @@
 #include "base/memory.h"
 #include "environment.h"
 #include "measure.h"
-#include "transaction_store.h"
+#include "clients/transaction_store.h"
 #include "membership/membership.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* The note on the times and lengths that a scenario states, and that a completed run has not reached. Parameters declare
  * their times with PARAM_BEGINS and PARAM_RAMP. An attack or a fault that never began is idle (lab/idle_parts.h), and gets
  * this note from analysis/advice/idle_notes.c. */
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "measure.h"
 
 #include "attacks/choose.h"

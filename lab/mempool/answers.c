@@ -2,10 +2,10 @@
  * batch had: their clients have asked again.
  *
  * Where the result is the position in the log, one message answers all requests of a client in a batch. */
-#include "clients.h"
-#include "item_arrivals.h"
+#include "clients/clients.h"
+#include "clients/item_arrivals.h"
 #include "mempool_inner.h"
-#include "replicas.h"
+#include "replicas/replicas.h"
 
 #define NUMBER_BYTES 8 /* of each further request in a reply */
 

@@ -1,7 +1,7 @@
 /* The side of the mempool that faces the protocol. A validator offers the digests of its batches as a client would send
  * requests, and the protocol's reports about digests become reports about their requests. */
 #include "mempool_inner.h"
-#include "transaction_store.h"
+#include "clients/transaction_store.h"
 #include "watch/watch.h"
 
 #include <string.h>

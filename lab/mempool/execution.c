@@ -6,8 +6,8 @@
  * protocol's log does. */
 #include "mempool_inner.h"
 
-#include "conduct.h"
-#include "replicas.h"
+#include "attackers/conduct.h"
+#include "replicas/replicas.h"
 #include "watch/client_promises.h"
 
 #include <string.h>

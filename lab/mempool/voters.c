@@ -3,7 +3,7 @@
  *
  * The validator fetches missing batches from the message's sender at once, as the programs do, and from others after
  * `retry`. If that fails too, or if the validator crashes, the message is lost. Liars do not wait. */
-#include "conduct.h"
+#include "attackers/conduct.h"
 #include "mempool_inner.h"
 
 #define N_ATTEMPTS_MAX (DOUBLINGS_MAX + 1)

@@ -1,7 +1,7 @@
 /* Records, during a run, which event caused each action of a node. */
 #include "measure/backlog.h"
 #include "base/memory.h"
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "measure/measure.h"
 #include "mempool/mempool.h"
 #include "critical_path.h"

@@ -1,6 +1,6 @@
 /* Finds the critical path of an item: from its acceptance back to its arrival, along the event that came last. */
 #include "base/memory.h"
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "mempool/mempool.h"
 #include "sim/exchange.h"
 #include "watch/watch.h"

@@ -3,7 +3,7 @@
 #include "continued_run.h"
 #include "environment.h"
 #include "mempool/mempool.h"
-#include "transaction_store.h"
+#include "clients/transaction_store.h"
 #include "membership/membership.h"
 #include "sim/handover.h"
 

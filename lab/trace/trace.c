@@ -1,8 +1,8 @@
 /* Passes the events of a world and the reports of its nodes to a sink. */
-#include "clients.h"
+#include "clients/clients.h"
 #include "environment.h"
-#include "transaction_store.h"
-#include "item_arrivals.h"
+#include "clients/transaction_store.h"
+#include "clients/item_arrivals.h"
 #include "lab.h"
 #include "continued_run.h"
 #include "critical_path.h"

@@ -12,12 +12,12 @@
  * look-up for each transaction and one pass at the end. */
 #include "base/memory.h"
 #include "base/marker_words.h"
-#include "clients.h"
+#include "clients/clients.h"
 #include "mempool/mempool.h"
-#include "replicas.h"
-#include "transaction_store.h"
+#include "replicas/replicas.h"
+#include "clients/transaction_store.h"
 #include "client_promises.h"
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "workloads/outside.h"
 
 #include <stdlib.h>

@@ -5,7 +5,7 @@
 
 #include "measure/measure.h"
 #include "members.h"
-#include "replicas.h"
+#include "replicas/replicas.h"
 #include "watch.h"
 
 #include "base/note_list.h"

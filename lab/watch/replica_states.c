@@ -11,7 +11,7 @@
 #include "replica_states.h"
 
 #include "environment.h"
-#include "replicas.h"
+#include "replicas/replicas.h"
 #include "engine/ring.h"
 #include "watch.h"
 

@@ -8,7 +8,7 @@
  * 2. When all earlier messages have arrived, the blocks below the anchor's checkpoints are forgotten, and so are the votes
  *    that no node counts among the latest two of their validators.
  *
- * Nothing is freed if messages can be lost, or if the laboratory keeps everything (lab/retention.h). */
+ * Nothing is freed if messages can be lost, or if the laboratory keeps everything (lab/replicas/retention.h). */
 #include "keys.h"
 
 #define GENERATION_BYTES (48 << 10) /* fits into an arena's first block */

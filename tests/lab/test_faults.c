@@ -4,7 +4,7 @@
 
 #include "test.h"
 
-#include "transaction_store.h"
+#include "clients/transaction_store.h"
 #include "protocol_faults.h"
 
 #include "engine/fault.h"

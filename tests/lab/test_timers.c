@@ -1,5 +1,5 @@
 /* Every built-in timer is declared, and each of its keys exists. */
-#include "clients.h"
+#include "clients/clients.h"
 #include "traced.h"
 
 #include "mempool/mempool.h"

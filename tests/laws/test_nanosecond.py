@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A property test: slowing a machine by a nanosecond does not make the system much faster.
 
-The client of a slow validator accepts the replies of other validators (lab/stragglers.h). If these replies were faster
+The client of a slow validator accepts the replies of other validators (stragglers.h). If these replies were faster
 than real messages, the slightest slowdown would lower the latency. A case draws a workload, a protocol and a network
 without message loss, which may have a narrow bandwidth and slow links. It runs with equal machines, and again with one
 validator, or all but the first, slower by a nanosecond. The mean latency may fall by at most 10 %, and the 99th

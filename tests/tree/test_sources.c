@@ -276,8 +276,8 @@ TEST(structs_of_the_lab_are_small)
 
 /* The folders of the laboratory, from the lowest up: a folder calls itself and those before it. Folders in one string may
  * call each other, and each stands for the files that lie directly in it. */
-static const char *const lab_folders[] = {
-	"lab/theory", "lab/measure", "lab/watch", "lab/trace", "lab", "studies/sweep", "studies/explore"};
+static const char *const lab_folders[] = {"lab/theory", "lab/measure", "lab/watch", "lab/trace",
+	"lab lab/clients lab/replicas lab/attackers", "studies/sweep", "studies/explore"};
 
 /* The place of a file's folder in lab_folders; their number for all other files. */
 static size_t lab_rank(const char *path)

@@ -48,7 +48,7 @@ bool protocol_is_script_on_graph(const struct protocol *protocol);
 /* Whether the protocol is a module around a library (synod/glue.h). */
 bool protocol_is_glue(const struct protocol *protocol);
 
-/* Whether replicas converge to one state instead of agreeing on a log (lab/convergence.h). */
+/* Whether replicas converge to one state instead of agreeing on a log (lab/replicas/convergence.h). */
 bool protocol_converges(const struct plugin_value *protocol);
 
 /* A script has leaders only if it calls `enter`. */

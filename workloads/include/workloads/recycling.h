@@ -3,7 +3,7 @@
  *
  * The outside half gives a block back while some validators may still read it. The block waits until the laboratory has
  * discarded all commands up to that moment, which all validators have then executed and will not undo. In runs that keep their
- * commands (lab/retention.h), it waits until the end. Blocks wait in a queue, linked through a header before each. */
+ * commands (lab/replicas/retention.h), it waits until the end. Blocks wait in a queue, linked through a header before each. */
 #ifndef WORKLOADS_RECYCLING_H
 #define WORKLOADS_RECYCLING_H
 

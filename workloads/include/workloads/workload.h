@@ -35,7 +35,7 @@ struct workload_common {
 	bool has_grace;   /* the quorum only begins a grace period for the other reports (workloads/quorums.h) */
 	int reports;      /* enum reports */
 	sim_time seal_ns; /* sealed reports: the least time from an item's arrival until they are revealed */
-	/* kv: the validators that answer reads from their own state (lab/endorsers.c), and how many of them must agree. */
+	/* kv: the validators that answer reads from their own state (lab/replicas/endorsers.c), and how many of them must agree. */
 	struct node_list endorsers;
 	int64_t n_endorsements;
 	int64_t bundle;      /* the real requests for which one simulated request stands; at least 1 */

@@ -2,7 +2,7 @@
 #ifndef LAB_REPLICAS_H
 #define LAB_REPLICAS_H
 
-#include "transaction_store.h"
+#include "clients/transaction_store.h"
 
 /* An executed batch that may be undone. */
 struct tentative {

@@ -12,10 +12,10 @@
 #include "report_versions.h"
 
 #include "attackers.h"
-#include "clients.h"
-#include "item_arrivals.h"
-#include "replicas.h"
-#include "transaction_store.h"
+#include "clients/clients.h"
+#include "clients/item_arrivals.h"
+#include "replicas/replicas.h"
+#include "clients/transaction_store.h"
 
 #include "workloads/adversary.h"
 #include "workloads/outside.h"

@@ -1,6 +1,6 @@
 /* Items: when each arrives, at which client, and when the client accepts it. */
 #include "item_arrivals.h"
-#include "conduct.h"
+#include "attackers/conduct.h"
 #include "lab.h"
 #include "measure/kpis.h"
 #include "measure/measure.h"
@@ -10,7 +10,7 @@
 #include "engine/ring.h"
 #include "environment.h"
 #include "progress.h"
-#include "viewpoints.h"
+#include "replicas/viewpoints.h"
 
 #include <string.h>
 

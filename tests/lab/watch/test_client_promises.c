@@ -2,9 +2,9 @@
  * confirmed or told again. Calls of the laboratory are made by hand. */
 #include "fakes.h"
 
-#include "item_arrivals.h"
-#include "clients.h"
-#include "replicas.h"
+#include "clients/item_arrivals.h"
+#include "clients/clients.h"
+#include "replicas/replicas.h"
 #include "environment.h"
 #include "apps/kv/kv.h"
 #include "measure/measure.h"

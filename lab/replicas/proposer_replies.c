@@ -1,6 +1,6 @@
 /* `replies: proposer` without a mempool: only the validator that has proposed an instance answers its requests, once the
  * instance is committed. If that validator fails, clients ask again, and all others answer from their reply caches. */
-#include "clients.h"
+#include "clients/clients.h"
 #include "replicas.h"
 #include "watch/proposals.h"
 #include "membership/membership.h"

@@ -7,10 +7,10 @@
  * `write_delay` that varies widely. Its client then accepts the leader's replies instead of waiting for it. */
 #include "stragglers.h"
 
-#include "conduct.h"
+#include "attackers/conduct.h"
 #include "environment.h"
 #include "membership/membership.h"
-#include "replicas.h"
+#include "replicas/replicas.h"
 #include "trace/critical_path.h"
 #include "watch/members.h"
 #include "watch/watch.h"

@@ -1,7 +1,7 @@
 /* The outstanding requests of a client: their receivers, and the times of retries. */
 #include "clients.h"
 #include "mempool/mempool.h"
-#include "replicas.h"
+#include "replicas/replicas.h"
 #include "membership/membership.h"
 
 #define RING_MIN 16

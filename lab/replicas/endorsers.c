@@ -4,8 +4,8 @@
  * A replica changes its state when a block is committed, although `node.execute` lets the execution last longer. An endorser
  * must not show the block before that time. It therefore keeps the earlier results for the objects of such blocks in a hash
  * table, whose chains are in the order of the blocks. Memory comes from the run's arena. */
-#include "attackers.h"
-#include "clients.h"
+#include "attackers/attackers.h"
+#include "clients/clients.h"
 #include "environment.h"
 #include "replicas.h"
 

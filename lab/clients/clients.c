@@ -11,7 +11,7 @@
 #include "measure/acted_keys.h"
 #include "watch/reachable_quorum.h"
 #include "environment.h"
-#include "replicas.h"
+#include "replicas/replicas.h"
 #include "transaction_store.h"
 #include "item_arrivals.h"
 #include "lab.h"

@@ -8,7 +8,7 @@
  * Messages from other validators go to the twin whose group contains the sender; messages from clients go to both. A
  * twin's messages to itself stay with it, and twins of another pair talk to the twin of their side. */
 #include "attackers.h"
-#include "replicas.h"
+#include "replicas/replicas.h"
 
 #include "base/param_kind.h"
 #include "engine/fault.h"

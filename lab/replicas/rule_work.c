@@ -1,9 +1,9 @@
 /* See rule_work.h. */
 #include "rule_work.h"
 
-#include "clients.h"
+#include "clients/clients.h"
 #include "environment.h"
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "measure/measure.h"
 #include "trace/critical_path.h"
 #include "watch/members.h"

@@ -1,9 +1,9 @@
 #include "viewpoints.h"
 #include "membership/membership.h"
 
-#include "conduct.h"
+#include "attackers/conduct.h"
 #include "environment.h"
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "watch/members.h"
 #include "watch/replica_states.h"
 #include "watch/watch.h"

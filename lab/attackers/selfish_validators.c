@@ -6,7 +6,7 @@
 #include "selfish_validators.h"
 
 #include "environment.h"
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "measure/kpis.h"
 
 #include "attacks/choose.h"

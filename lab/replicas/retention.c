@@ -3,7 +3,7 @@
 #include "attacks/attack.h"
 #include "convergence.h"
 #include "environment.h"
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "measure/measure.h"
 #include "membership/membership.h"
 #include "mempool/mempool.h"

@@ -4,7 +4,7 @@
  * The leaders of real programs take their turns without a pause. Those of synod rest while they know of no request. All
  * validators therefore get a notice of each request, which takes no time and does not pass the network. If the
  * protocol tolerates liars, they also pay for verifying the request at this time, in place of that of its proposal. */
-#include "clients.h"
+#include "clients/clients.h"
 #include "protocols/questions.h"
 
 static void notify_others(struct lab *lab, const struct node *node, transaction_id transaction)

@@ -4,7 +4,7 @@
 #include "environment.h"
 #include "measure/measure.h"
 #include "replicas.h"
-#include "report_versions.h"
+#include "attackers/report_versions.h"
 #include "watch/replica_states.h"
 #include "watch/watch.h"
 

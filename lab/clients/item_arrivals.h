@@ -1,4 +1,4 @@
-/* Items of all applications: lab/item_arrivals.c. */
+/* Items of all applications: lab/clients/item_arrivals.c. */
 #ifndef LAB_ITEM_ARRIVALS_H
 #define LAB_ITEM_ARRIVALS_H
 

@@ -2,9 +2,9 @@
  * the nodes that show it, and nothing else must be said. */
 #include "study.h"
 
-#include "item_arrivals.h"
+#include "clients/item_arrivals.h"
 #include "environment.h"
-#include "replicas.h"
+#include "replicas/replicas.h"
 #include "measure/measure.h"
 #include "watch/watch.h"
 

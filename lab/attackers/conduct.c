@@ -1,8 +1,8 @@
 #include "conduct.h"
 
 #include "environment.h"
-#include "item_arrivals.h"
-#include "viewpoints.h"
+#include "clients/item_arrivals.h"
+#include "replicas/viewpoints.h"
 #include "watch/members.h"
 
 #include "attacks/choose.h"

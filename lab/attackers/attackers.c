@@ -1,8 +1,8 @@
 /* Attacks on nodes. The laboratory knows the protocol and forges its messages for them. */
 #include "attackers.h"
 #include "scenarios/population.h"
-#include "transaction_store.h"
-#include "item_arrivals.h"
+#include "clients/transaction_store.h"
+#include "clients/item_arrivals.h"
 #include "lab.h"
 #include "environment.h"
 #include "engine/workers.h"
