@@ -83,7 +83,7 @@ static void put_scalar(const struct reading *reading, const char *path, const ch
 	}
 }
 
-/* The label of a map, as kind_label in scenarios/reader/sweep.c chooses it. */
+/* The label of a map, as kind_label in scenarios/reader/sweep/sweep.c chooses it. */
 static const char *label_at(const struct point_settings *entries, const char *path)
 {
 	const char *name = settings_below(entries, 0, path, "name"), *kind = settings_below(entries, 0, path, "kind");

@@ -54,7 +54,7 @@ static bool set_environment(const void *temporary)
 			return false;
 		}
 	}
-	/* scenarios/reader/file_path.c reads the second variable. */
+	/* scenarios/reader/files/file_path.c reads the second variable. */
 	return setenv("TMPDIR", temporary, 1) == 0 && setenv("SYNOD_IN_ARCHIVE", "1", 1) == 0;
 }
 

@@ -1,6 +1,6 @@
 /* Finds the plugins and settings that the text of a scenario mentions, without its data files and modules. */
 #include "scenarios/scenario.h"
-#include "tree.h"
+#include "yaml/tree.h"
 
 #include "base/memory.h"
 

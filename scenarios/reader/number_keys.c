@@ -1,7 +1,7 @@
 /* Follows a dotted path through the tables of parameters of a checked point. */
 #include "scenarios/number_keys.h"
 
-#include "normalise_spelling.h"
+#include "values/normalise_spelling.h"
 #include "scenario_file.h"
 
 #include "protocols/protocol.h"

@@ -28,7 +28,7 @@ TEST(messages_name_the_parts_that_would_fit)
 		1, "`no-reveal` needs sealed reports");
 }
 
-/* These attacks declare no such need. scenarios/reader/implied_facts.c concludes it from their functions. */
+/* These attacks declare no such need. scenarios/reader/checks/implied_facts.c concludes it from their functions. */
 TEST(the_functions_of_an_attack_imply_its_needs)
 {
 #define IN_EXCHANGE(attack) "$SYNOD check s.yaml --set protocol=exchange --set 'attacks=[{kind: " attack ", count: 1}]'"

@@ -18,7 +18,7 @@ SOURCE = Path(__file__).resolve().parents[2]
 LIMITS = ["-max_len=8192", "-timeout=20", "-report_slow_units=20", "-rss_limit_mb=2048"]
 # The files whose lines count. Some of them also write their format.
 PARSERS = {
-    "scenarios": r"scenarios/reader/\w+",
+    "scenarios": r"scenarios/reader/[\w/]+",
     "tables": r"(?<!tests/)tables/\w+",
     "journals": r"results/journal\w*",
     "archives": r"results/archive/(zip|verify|figure_origin)",
@@ -54,7 +54,7 @@ def scenario_seeds(work: Path) -> list[bytes]:
     seeds = [path.read_bytes() for path in sorted(work.rglob("*.yaml"))]
     parts = [part.encode() for page in sorted(SOURCE.glob("docs/**/*.md"))
              for part in re.findall(r"^```yaml.*?\n(.*?)^```", page.read_text(), re.M | re.S)]
-    parts += [expand(part) for part in literals(r"tests/scenarios/\w+") if re.match(r"\w+:[ \\]", part)]
+    parts += [expand(part) for part in literals(r"tests/scenarios/[\w/]+") if re.match(r"\w+:[ \\]", part)]
     parts += [b"x-a: &a {kind: silent, count: f}\nx-b: &b {from: &t 1 s}\nattacks: [*a, {<<: [*b, *a], until: *t}]\n",
               b"sweep: {attacks: [[{kind: silent, nodes: &n !!python/tuple [1]}], [{kind: twins, nodes: *n}]]}\n"]
     needed = {b"validators:": b" 4\n", b"protocol:": b" pbft\n", b"workload:": b" requests\n"}

@@ -2,7 +2,7 @@
 #include "fixture.h"
 #include "fuzz.h"
 #include "reading.h"
-#include "sweep.h"
+#include "sweep/sweep.h"
 
 #include "base/claim_form.h"
 #include "results/where.h"

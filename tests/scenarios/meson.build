@@ -5,22 +5,22 @@ scenarios_fakes = static_library('scenarios_fakes', 'fakes.c', 'fake_registries.
     inc_tests_scenarios],
   implicit_include_directories: false,
   dependencies: [testing])
-names = [
-  'by_validator',
-  'defaults',
-  'errors',
+paths = [
   'fuzz',
-  'nearest',
   'points',
   'print',
-  'refused',
-  'spelling',
-  'sweep',
-  'table_files',
+  'defaults/defaults',
+  'files/table_files',
+  'sweep/sweep',
+  'values/by_validator',
+  'values/errors',
+  'values/nearest',
+  'values/spelling',
+  'yaml/refused',
 ]
 sources = []
-foreach name : names
-  sources += 'test_' + name + '.c'
+foreach path : paths
+  sources += (path.contains('/') ? path.replace('/', '/test_') : 'test_' + path) + '.c'
 endforeach
 program = executable('test_scenarios', sources,
   include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_tests_scenarios],
@@ -28,11 +28,12 @@ program = executable('test_scenarios', sources,
   link_with: [libscenarios, libattacks, libworkloads, libprotocols, libsim],
   link_whole: scenarios_fakes,
   dependencies: [testing, libm])
-foreach name : names
+foreach path : paths
+  name = fs.name(path)
   test('scenarios/' + name, program, args: name, suite: 'scenarios')
 endforeach
 # With the real plugins.
-program = executable('test_scenarios_real', 'test_default_values.c', 'test_own_keys.c',
+program = executable('test_scenarios_real', 'defaults/test_default_values.c', 'values/test_own_keys.c',
   include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_tests_scenarios],
   implicit_include_directories: false,
   link_with: [libscenarios, libattacks, libworkloads, libprotocols, libsim],

@@ -36,7 +36,8 @@ static struct {
 	{"workloads/predictors/ensemble.c", "mean|median", "the choices of a key"},
 	{"workloads/apps/fltrain/committee_choice.c", "honest|collude|reverse", "the choices of a key"},
 	{"studies/new_study/training.c", "exchange", "the protocol that it writes into scenarios"},
-	{"scenarios/reader/exchange.c", "protocol.weights", "a member of struct exchange_settings, which a graph replaces"},
+	{"scenarios/reader/checks/exchange.c", "protocol.weights",
+		"a member of struct exchange_settings, which a graph replaces"},
 	{"workloads/exchange/rounds.c", "protocol.deadline", "the key of the exchange's timer, which runs in this file"},
 	{"tables/include/tables/known_words.h", NULL, "words in headings"},
 };

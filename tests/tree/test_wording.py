@@ -17,11 +17,11 @@ EXCEPTIONS = {
     "results/older_files.c": "it opens the files of earlier releases",
     "results/older_outcomes.c": "it opens the files of earlier releases",
     "base/process.c": "it reads the errors of other programs",
-    "scenarios/reader/yaml_syntax_errors.c": "it reads the errors of libyaml",
+    "scenarios/reader/yaml/yaml_syntax_errors.c": "it reads the errors of libyaml",
     "sim/script/script.c": "it reads the errors of Lua",
     "workloads/aggregators/lua.c": "it reads the errors of Lua",
     "analysis/runs/stated_units.c": "it reads the user's labels",
-    "scenarios/reader/values.c": "it reads the user's values",
+    "scenarios/reader/values/values.c": "it reads the user's values",
     "tables/source_names.c": "it reads the user's headings",
     "cli/list_scenarios.c": "it reads the comments of scenarios",
     "cli/new.c": "it reads the commands in the comments of scenarios",
@@ -32,10 +32,11 @@ EXCEPTIONS = {
     "base/vocabulary/facts.c": "it reads the language of facts",
     "cli/list_facts.c": "it reads the language of facts",
     "studies/explore/attack_space.c": "it looks for a fact",
-    "scenarios/reader/when.c": "it reads the conditions of parameters",
+    "scenarios/reader/checks/when.c": "it reads the conditions of parameters",
     "tables/columns.c": "it reads the declarations of columns",
     "analysis/figures/gnuplot_script.c": "it cuts an overlong caption after a sentence, whatever its words",
-    "scenarios/reader/params.c": "it puts a colon between a key and a plugin's error, unless they form one sentence",
+    "scenarios/reader/values/params.c":
+        "it puts a colon between a key and a plugin's error, unless they form one sentence",
 }
 
 

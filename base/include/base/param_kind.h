@@ -1,6 +1,6 @@
 /* The kinds of parameters (sim/param.h): one table, param_kinds, with an entry for each kind.
  *
- * All generic code for settings uses this table: reading and printing scenarios (scenarios/reader/values.c),
+ * All generic code for settings uses this table: reading and printing scenarios (scenarios/reader/values/values.c),
  * finding equal settings, cache keys, `synod list`. A new kind of number or list only needs a new entry. A
  * value with a new way of storage also needs a `case` in the code that reads, prints and compares values. */
 #ifndef SIM_PARAM_KIND_H

@@ -1,5 +1,5 @@
 /* The CPU time of predictors, scorers and aggregators, as a scenario states it. lab/replicas/rule_work.h says who pays. */
-#include "cautions.h"
+#include "checks/cautions.h"
 
 #include "base/facts.h"
 #include "protocols/questions.h"

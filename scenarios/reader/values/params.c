@@ -1,9 +1,9 @@
 /* Reads tables of parameters: keys, defaults, plugins. */
-#include "replaced_defaults.h"
+#include "defaults/replaced_defaults.h"
 #include "declared_keys.h"
-#include "machines.h"
-#include "sweep.h"
-#include "table_files.h"
+#include "defaults/machines.h"
+#include "sweep/sweep.h"
+#include "files/table_files.h"
 
 #include "attacks/attack.h"
 #include "base/facts.h"

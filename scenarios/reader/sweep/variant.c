@@ -1,7 +1,7 @@
 /* Variants of a scenario: one of its points, with other values for some keys. Only the point is read, without the remarks
  * and the text of a file, since a search makes thousands of variants a second. */
 #include "base/memory.h"
-#include "replaced_defaults.h"
+#include "defaults/replaced_defaults.h"
 #include "duplicate_points.h"
 #include "point.h"
 #include "scenario_file.h"

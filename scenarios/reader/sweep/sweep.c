@@ -5,7 +5,7 @@
 
 #include "chosen_attackers.h"
 #include "identity.h"
-#include "machines.h"
+#include "defaults/machines.h"
 #include "ranges.h"
 
 #include "tables/headings.h"

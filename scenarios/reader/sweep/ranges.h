@@ -2,7 +2,7 @@
 #ifndef RANGES_H
 #define RANGES_H
 
-#include "tree.h"
+#include "yaml/tree.h"
 
 struct open_range {
 	const struct tree *map;

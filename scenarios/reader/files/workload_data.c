@@ -2,7 +2,7 @@
  * and gives the defaults of other keys, such as the number of validators. */
 #include "point.h"
 #include "table_files.h"
-#include "replaced_defaults.h"
+#include "defaults/replaced_defaults.h"
 
 #include "workloads/items.h"
 

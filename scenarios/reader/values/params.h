@@ -7,11 +7,11 @@
 #define PARAMS_H
 
 #include "base/spelling.h"
-#include "diagnostics.h"
-#include "identity.h"
-#include "intern.h"
-#include "shared_defaults.h"
-#include "tree.h"
+#include "yaml/diagnostics.h"
+#include "sweep/identity.h"
+#include "sweep/intern.h"
+#include "defaults/shared_defaults.h"
+#include "yaml/tree.h"
 
 #include "base/param_kind.h"
 #include "base/quantity.h"

@@ -2,7 +2,7 @@
 #ifndef TABLE_FILES_H
 #define TABLE_FILES_H
 
-#include "params.h"
+#include "values/params.h"
 
 #include "tables/statement.h"
 

@@ -1,5 +1,5 @@
 /* Plugins that a file of the user completes (from_file in struct plugin): each file is read once. */
-#include "replaced_defaults.h"
+#include "defaults/replaced_defaults.h"
 
 #include "input_digests.h"
 #include "protocols/script_fields.h"

@@ -1,6 +1,6 @@
 /* Messages about invalid values: the accepted values and the correct spelling. */
 #include "normalise_spelling.h"
-#include "sweep.h"
+#include "sweep/sweep.h"
 
 #include "base/note_list.h"
 #include "base/param_kind.h"

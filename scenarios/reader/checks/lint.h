@@ -7,7 +7,7 @@
 #ifndef LINT_H
 #define LINT_H
 
-#include "params.h"
+#include "values/params.h"
 
 struct lint;
 

@@ -1,7 +1,7 @@
 /* Converts values of parameters between the scenario's text and their stored form. The kinds are described in
  * base/vocabulary/param_kind.c. */
 #include "named_validators.h"
-#include "table_files.h"
+#include "files/table_files.h"
 
 #include "sim/distribution.h"
 #include "base/param_kind.h"

@@ -3,7 +3,7 @@
 #define READER_CAUTIONS_H
 
 #include "base/note_list.h"
-#include "params.h"
+#include "values/params.h"
 
 /* Takes one warning. Its sentence is the subject, which names a key and its part, followed by the predicate. */
 typedef void (*caution_taker)(const void *context, const char *subject, struct place place, const char *predicate);

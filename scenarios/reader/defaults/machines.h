@@ -2,7 +2,7 @@
 #ifndef READER_MACHINES_H
 #define READER_MACHINES_H
 
-#include "params.h"
+#include "values/params.h"
 
 extern const struct registry machine_registry;
 #define SINGLE_MACHINES 3 /* the first plugins of the registry; the others mix them */

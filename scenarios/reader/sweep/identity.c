@@ -1,7 +1,7 @@
 #include "identity.h"
 
-#include "input_digests.h"
-#include "params.h"
+#include "files/input_digests.h"
+#include "values/params.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* See scenarios/default_keys.h. A default's value is that of the checked settings, in which `auto` is resolved. */
 #include "scenarios/default_keys.h"
 
-#include "lint.h"
+#include "checks/lint.h"
 
 #include "attacks/attack.h"
 #include "attacks/own_params.h"

@@ -12,7 +12,7 @@
 #ifndef REPLACED_DEFAULTS_H
 #define REPLACED_DEFAULTS_H
 
-#include "params.h"
+#include "values/params.h"
 
 /* Uses the defaults that the value of the key `defaults` names. NULL: those of the tables. */
 void defaults_use(struct reader *reader, const struct tree *map);

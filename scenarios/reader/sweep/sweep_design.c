@@ -4,7 +4,7 @@
 #include "point.h"
 #include "ranges.h"
 #include "scenario_file.h"
-#include "replaced_defaults.h"
+#include "defaults/replaced_defaults.h"
 
 #include "base/memory.h"
 #include "sim/random.h"

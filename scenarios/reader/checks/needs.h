@@ -2,7 +2,7 @@
 #ifndef READER_NEEDS_H
 #define READER_NEEDS_H
 
-#include "params.h"
+#include "values/params.h"
 #include "scenarios/parts.h"
 
 /* Refuses each part with an unmet need. `protocol` and `attacks` state whether these are valid. Invalid parts are not

@@ -1,6 +1,6 @@
 /* Finds the files that a scenario names: beside the scenario, otherwise in the current folder. */
 #include "input_digests.h"
-#include "params.h"
+#include "values/params.h"
 
 #include "scenarios/scenario.h"
 

@@ -1,6 +1,6 @@
 /* The defaults of the real plugins, and those that protocols share. */
 #include "tables/csv.h"
-#include "replaced_defaults.h"
+#include "defaults/replaced_defaults.h"
 
 #include "protocols/protocol.h"
 #include "workloads/workload.h"

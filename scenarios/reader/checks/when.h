@@ -3,7 +3,7 @@
 #ifndef SCENARIOS_WHEN_H
 #define SCENARIOS_WHEN_H
 
-#include "params.h"
+#include "values/params.h"
 #include "scenarios/scenario.h"
 
 /* A parameter with its value and path. */

@@ -7,7 +7,7 @@
 #ifndef SWEEP_H
 #define SWEEP_H
 
-#include "normalise_spelling.h"
+#include "values/normalise_spelling.h"
 
 #include "scenarios/study.h"
 
