@@ -2,7 +2,7 @@
 #include "analysis/measured_curves.h"
 
 #include "base/sort_order.h"
-#include "figures/gnuplot_script.h"
+#include "figures/gnuplot/gnuplot_script.h"
 
 #include <math.h>
 #include <string.h>

@@ -2,8 +2,8 @@
 #ifndef ANALYSIS_POINT_ESTIMATE_H
 #define ANALYSIS_POINT_ESTIMATE_H
 
-#include "factor_layout.h"
-#include "gnuplot_script.h"
+#include "figures/layout/factor_layout.h"
+#include "figures/gnuplot/gnuplot_script.h"
 
 #define FEW_RUNS 4 /* so many replications can be drawn one by one */
 #define TROUBLES_COLUMNS "unsafe runs", "stalled runs", "overloaded runs", "unfinished runs"

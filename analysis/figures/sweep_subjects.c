@@ -3,7 +3,7 @@
 #include "analysis/short_runs.h"
 #include "analysis/swept_sizes.h"
 #include "runs/frame.h"
-#include "user_axes.h"
+#include "figures/layout/user_axes.h"
 
 #include <assert.h>
 #include <string.h>

@@ -47,7 +47,7 @@ double stats_ecdf(const double *ascending, size_t n, double x);
 /* Sorts ascending. The values must hold no NaN. */
 void stats_sort(double *values, size_t n);
 
-/* Shares of independent runs, such as unsafe ones. Reference values: tests/analysis/test_stats.c. */
+/* Shares of independent runs, such as unsafe ones. Reference values: tests/analysis/statistics/test_stats.c. */
 
 struct tally {
 	size_t k, n; /* k of n >= 1 */

@@ -3,7 +3,7 @@
 #include "base/memory.h"
 #include "limit_frame.h"
 #include "runs/study_keys.h"
-#include "study_sentences.h"
+#include "statistics/tables/study_sentences.h"
 
 #include <math.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-/* Hypothesis tests and sizes of effects. Reference values: tests/analysis/test_tests.c. */
+/* Hypothesis tests and sizes of effects. Reference values: tests/analysis/statistics/test_tests.c. */
 #ifndef ANALYSIS_TESTS_H
 #define ANALYSIS_TESTS_H
 

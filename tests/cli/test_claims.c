@@ -1,4 +1,4 @@
-/* Claims in `run`, `show` and `verify`. tests/analysis/test_pivot.c has their rules. */
+/* Claims in `run`, `show` and `verify`. tests/analysis/pivot/test_pivot.c has their rules. */
 #include "program.h"
 
 static int prepare(void **state)

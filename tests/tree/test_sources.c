@@ -75,9 +75,9 @@ static struct {
 	{"layer", "studies/explore/attempt.c", "the search reads the inner state of a run"},
 	{"raw runs", "analysis/summary/summary_cells.c", "reads the verdicts of stored runs, before its pivot exists"},
 	{"raw runs", "analysis/figures/figure_job.c", "reads the values that the pivots of a figure then measure"},
-	{"raw runs", "analysis/figures/latency_cdf.c",
+	{"raw runs", "analysis/figures/kinds/latency_cdf.c",
 		"has no mean of runs, and cuts each item at its own run's warm-up and end"},
-	{"raw runs", "analysis/figures/survival_curve.c", "has no mean of runs, and censors each run at its own end"},
+	{"raw runs", "analysis/figures/kinds/survival_curve.c", "has no mean of runs, and censors each run at its own end"},
 	{.rule = NULL},
 };
 

@@ -1,4 +1,4 @@
-/* Checks `panels`, `caption` and `case`, which only say how results are shown. analysis/figures/panels.c draws the panels. */
+/* Checks `panels`, `caption` and `case`, which only say how results are shown. analysis/figures/kinds/panels.c draws the panels. */
 #include "scenario_file.h"
 
 #include "base/condition.h"

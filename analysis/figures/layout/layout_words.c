@@ -1,0 +1,504 @@
+/* The words of titles and captions about a layout (factor_layout.h). */
+#include "factor_layout.h"
+
+#include "base/note_list.h"
+#include "base/memory.h"
+#include "base/marker_words.h"
+#include "figures/point_estimate.h"
+#include "runs/attacker_counts.h"
+#include "runs/late_parts.h"
+#include "runs/study_keys.h"
+#include "tables/headings.h"
+#include "figures/time_limits.h"
+#include "results/stored_defaults.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PARTS_NAMED 2 /* attacks in a caption, and as many faults */
+
+void key_prose(char out[LABEL_MAX], const struct factor *factor)
+{
+	snprintf(out, LABEL_MAX, "%s", factor->label);
+	char *bracket = strstr(out, " (");
+	if (bracket != NULL) {
+		*bracket = '\0';
+	}
+	if (factor->renamed) {
+		return;
+	}
+	if (strcmp(out, MARKER_ATTACK_FROM) == 0) {
+		strcpy(out, "start of the attack");
+	} else if (strchr(factor->name, '.') != NULL && (strcmp(out, "attacks") == 0 || strcmp(out, "faults") == 0)) {
+		out[strlen(out) - 1] = '\0'; /* one element of the list */
+	}
+}
+
+const char *rate_words(double per_s, char out[LABEL_MAX])
+{
+	char digits[32];
+	snprintf(digits, sizeof(digits), per_s >= 1000 && per_s < 1e15 ? "%.0f" : "%.4g", per_s);
+	size_t n = strspn(digits, "0123456789");
+	out[0] = '\0';
+	for (size_t i = 0; i < n; i++) {
+		text_append(out, LABEL_MAX, "%s%c", i > 0 && (n - i) % 3 == 0 ? "," : "", digits[i]);
+	}
+	text_append(out, LABEL_MAX, "%s/s", digits + n);
+	return out;
+}
+
+/* The selected runs in which a part such as "attacks.0" has begun, by one row for each of their points. */
+struct part_rows {
+	const char *name;
+	size_t *rows, n;
+	bool exists, in_all;
+	bool has_ended, has_lasted; /* in some of these runs */
+};
+
+static void find_part(const struct layout *layout, struct part_rows *part)
+{
+	const struct frame *frame = layout->frame;
+	*part = (struct part_rows){.name = part->name, .rows = part->rows, .in_all = true};
+	for (size_t row = 0, last = SIZE_MAX; row < frame->n_rows; row++) {
+		if (!layout->selected[row]) {
+			continue;
+		}
+		const bool has = frame_part_setting(frame, row, part->name, "kind")[0] != '\0';
+		part->exists |= has;
+		if (!has || frame_never_began(frame, row, part->name)) {
+			part->in_all = false;
+			continue;
+		}
+		const bool lasts = frame_ends_before(frame, row, frame_part_setting(frame, row, part->name, "until"));
+		part->has_lasted |= lasts;
+		part->has_ended |= !lasts;
+		if (frame->point[row] != last) {
+			last = frame->point[row];
+			part->rows[part->n++] = row;
+		}
+	}
+}
+
+/* A setting of the part, if it is the same in all its runs; otherwise "". */
+static const char *shared_setting(const struct frame *frame, const struct part_rows *part, const char *name)
+{
+	char key[64];
+	snprintf(key, sizeof(key), "%s.%s", part->name, name);
+	const char *shared = frame_setting(frame, part->rows[0], key);
+	if (shared[0] == '\0' || cell_is_one_of(shared, "none|off|0 s")) {
+		return "";
+	}
+	for (size_t i = 1; i < part->n; i++) {
+		if (strcmp(shared, frame_setting(frame, part->rows[i], key)) != 0) {
+			return "";
+		}
+	}
+	return shared;
+}
+
+static bool has_swept_end(const struct frame *frame, const struct part_rows *part)
+{
+	bool has = false;
+	for (size_t i = 0; i < part->n; i++) {
+		const char *until = frame_part_setting(frame, part->rows[i], part->name, "until");
+		has |= until[0] != '\0' && strcmp(until, "off") != 0;
+	}
+	return has;
+}
+
+/* Does `count: f` give these runs different numbers of attackers? */
+static bool has_f_attackers(const struct frame *frame, const struct part_rows *part)
+{
+	bool has = shared_setting(frame, part, "count")[0] == '\0';
+	for (size_t i = 0; i < part->n && has; i++) {
+		const size_t row = part->rows[i];
+		has = frame_setting(frame, row, DEFAULT_VALUES "." DEFAULT_COUNT_OF_F)[0] != '\0' &&
+			strcmp(frame_part_setting(frame, row, part->name, "count"), frame_setting(frame, row, "faulty")) == 0;
+	}
+	return has;
+}
+
+/* Appends the percentage of attackers after a `fraction` was rounded to whole ones. False: there are none, or the part is
+ * no attack. */
+static bool describe_actual_share(const struct frame *frame, const struct part_rows *part, char *out, size_t size)
+{
+	double least = INFINITY, most = 0;
+	for (size_t i = 0; i < part->n; i++) {
+		const double share = frame_share_of(frame, part->name, part->rows[i]);
+		least = fmin(least, share);
+		most = fmax(most, share);
+	}
+	if (most > least) {
+		text_append(out, size, " with %.3g to %.3g %% attackers", 100 * least, 100 * most);
+	} else if (most > 0) {
+		text_append(out, size, " with %.3g %% attackers", 100 * most);
+	}
+	return most > 0;
+}
+
+/* Appends " with 2 attackers" or " at node 0". */
+static void describe_nodes(const struct frame *frame, const struct part_rows *part, char *out, size_t size)
+{
+	static const char *const amounts[] = {"count", "fraction"};
+	char key[64], words[LABEL_MAX];
+	for (size_t i = 0; i < 2; i++) {
+		const char *value = shared_setting(frame, part, amounts[i]);
+		const bool is_fraction = strcmp(amounts[i], "fraction") == 0;
+		if (value[0] != '\0' && !(is_fraction && describe_actual_share(frame, part, out, size))) {
+			snprintf(key, sizeof(key), "%s.%s", part->name, amounts[i]);
+			level_label(words, key, "", value);
+			text_append(out, size, " with %s", words);
+		}
+	}
+	if (has_f_attackers(frame, part)) {
+		text_append(out, size, " with f attackers");
+	}
+	const char *nodes = shared_setting(frame, part, "nodes");
+	if (strcmp(nodes, "[]") == 0) {
+		text_append(out, size, " without nodes");
+	} else if (strcmp(nodes, "leader") == 0) {
+		text_append(out, size, " %s the leader", part->name[0] == 'a' ? "by" : "at");
+	} else if (nodes[0] != '\0') {
+		/* This key gives "nodes 0–2", since "attackers 0–2" would read as a count. */
+		if (!level_nodes_words(words, "faults.nodes", nodes)) {
+			snprintf(words, sizeof(words), "nodes %s", nodes);
+		}
+		text_append(out, size, part->name[0] == 'a' ? " by %s" : " at %s", words);
+	}
+}
+
+static void describe_pauses(const struct frame *frame, const struct part_rows *part, char *out, size_t size)
+{
+	const char *off = shared_setting(frame, part, "off_for"), *on = shared_setting(frame, part, "on_for");
+	if (strtod(off, NULL) > 0 && strtod(on, NULL) > 0) {
+		text_append(out, size, ", switched off for %s and on for %s items or rounds", off, on);
+	} else if (strtod(off, NULL) > 0 || (strtod(on, NULL) > 0 && strcmp(off, "0") != 0)) {
+		text_append(out, size, ", switched off and on");
+	}
+}
+
+/* " All runs have a crash fault at node 0 from 2 s on." A swept setting is left to the axes and the legend, and the times of a
+ * shaded fault to the sentence about the shades. */
+/* `*has_common_part`: an earlier sentence has described a part that all runs have. */
+static void describe_part(const struct layout *layout, const struct part_rows *part, const char *noun,
+	bool *has_common_part, char gap, char *out, size_t size)
+{
+	const char *kind = shared_setting(layout->frame, part, "kind"), *from = shared_setting(layout->frame, part, "from");
+	const char *until = part->has_lasted ? "" : shared_setting(layout->frame, part, "until");
+	const bool never_ends = part->has_lasted ? !part->has_ended
+											 : until[0] == '\0' && !has_swept_end(layout->frame, part);
+	const bool is_shaded = kind[0] != '\0' && layout->shades != NULL && strstr(layout->shades, kind) != NULL;
+	char name[LABEL_MAX], details[4 * LABEL_MAX] = "";
+	describe_nodes(layout->frame, part, details, sizeof(details));
+	if (!is_shaded && from[0] != '\0') {
+		text_append(details, sizeof(details), never_ends ? " from %s on" : " from %s", from);
+	}
+	if (!is_shaded && until[0] != '\0') {
+		text_append(details, sizeof(details), " until %s", until);
+	}
+	describe_pauses(layout->frame, part, details, sizeof(details));
+	if (details[0] == '\0' && (is_shaded || kind[0] == '\0')) {
+		return;
+	}
+	text_clean(name, sizeof(name), kind, LEVEL_NAMED);
+	text_append(name, sizeof(name), "%s%s", kind[0] != '\0' ? " " : "", noun);
+	const char *all = *has_common_part ? "The runs also" : "The runs";
+	*has_common_part |= part->in_all;
+	text_append(out, size, "%c%s have %s %s%s.", gap, part->in_all ? all : "Some runs",
+		strchr("aeio", name[0]) != NULL || strncmp(name, "honest", 6) == 0 ? "an" : "a", name, details);
+}
+
+static void describe_parts(
+	const struct layout *layout, const char *noun, bool *has_common_part, char gap, char *out, size_t size)
+{
+	char name[32];
+	struct part_rows part = {name, memory_zeroed(layout->frame->n_rows, sizeof(*part.rows)), .exists = true};
+	for (int i = 0, n_named = 0; part.exists && n_named <= PARTS_NAMED; i++) {
+		snprintf(name, sizeof(name), "%ss.%d", noun, i);
+		find_part(layout, &part);
+		if (part.n > 0 && n_named++ == PARTS_NAMED) {
+			text_append(out, size, "%cThe scenario has further %ss.", gap, noun);
+		} else if (part.n > 0) {
+			describe_part(layout, &part, noun, has_common_part, gap, out, size);
+		}
+	}
+	free(part.rows);
+}
+
+/* `gap` precedes each sentence. */
+static void describe_keys(const struct layout *layout, char gap, char *out, size_t size)
+{
+	if (!layout->has_own_caption) {
+		bool has_common_part = false;
+		describe_parts(layout, "attack", &has_common_part, gap, out, size);
+		describe_parts(layout, "fault", &has_common_part, gap, out, size);
+	}
+	char averaged[256] = "", word[LABEL_MAX];
+	for (size_t f = 0, i = 0; f < layout->frame->n_factors; f++) {
+		if (layout->unassigned[f]) {
+			key_prose(word, &layout->frame->factors[f]);
+			list_append(averaged, sizeof(averaged), word, i++, layout_n_unassigned(layout));
+		}
+	}
+	const char *const sentences[][2] = {
+		{layout->pools ? "The runs are pooled over" : "Values are averaged over", averaged},
+		{"The figure shows only runs with", layout->fixed}, {"These values do not depend on", layout->inert},
+		{"These vary together:", layout->aliased}};
+	for (size_t i = 0; i < sizeof(sentences) / sizeof(sentences[0]); i++) {
+		if (sentences[i][1][0] != '\0') {
+			text_append(out, size, "%c%s %s.", gap, sentences[i][0], sentences[i][1]);
+		}
+	}
+}
+
+void layout_describe(const struct layout *layout, char *out, size_t size)
+{
+	describe_keys(layout, ' ', out, size);
+}
+
+/* Do the names of a key's values leave open what they are? "7 validators" and "fast path on" do not. */
+static bool values_omit_key(const struct factor *factor)
+{
+	if (factor_is_number(factor)) {
+		return false;
+	}
+	bool omit = false;
+	for (size_t level = 0; level < factor->n_levels && !omit; level++) {
+		char name[LABEL_MAX];
+		factor_level_label(name, factor, level);
+		omit = strstr(name, factor->bare) == NULL;
+	}
+	return omit;
+}
+
+/* Keys at the top of a scenario are nouns: `protocol`, `attacks.0.kind`. Others may be any word: `workload.verify`. */
+static bool is_noun(const struct factor *factor)
+{
+	const char *rest = factor->name + strcspn(factor->name, ".");
+	rest += strspn(rest, ".0123456789");
+	return *rest == '\0' || strcmp(rest, "kind") == 0;
+}
+
+void axis_set_heading(struct axis *axis, const struct frame *frame)
+{
+	char keys[LABEL_MAX] = "";
+	bool needed = false;
+	for (size_t k = 0; k < axis->n_factors; k++) {
+		const struct factor *factor = &frame->factors[axis->factors[k]];
+		text_append(keys, sizeof(keys), "%s%s", k > 0 ? ", " : "", factor->bare);
+		needed |= !is_noun(factor) && values_omit_key(factor);
+	}
+	if (needed) {
+		text_append(axis->heading, sizeof(axis->heading), "%s: ", keys);
+	}
+}
+
+void layout_title(const struct layout *layout, const char *subject, char *out, size_t size)
+{
+	static const enum axis_id order[] = {AXIS_PANEL, AXIS_COLOUR, AXIS_X, AXIS_TINT};
+	const struct factor *named[FACTORS_MAX];
+	size_t n = 0;
+	for (size_t a = 0; a < AXIS_N; a++) {
+		const struct axis *axis = &layout->axes[order[a]];
+		for (size_t k = 0; k < axis->n_factors; k++) {
+			named[n] = &layout->frame->factors[axis->factors[k]];
+			n += is_noun(named[n]) && values_omit_key(named[n]);
+		}
+	}
+	snprintf(out, size, "%s%s", subject, n > 0 ? " for each " : "");
+	for (size_t i = 0; i < n; i++) {
+		char word[LABEL_MAX], noun[LABEL_MAX + 8];
+		key_prose(word, named[i]);
+		snprintf(noun, sizeof(noun), "%s%s", word_is_plural(word) ? "set of " : "", word);
+		list_append(out, size, noun, i, n);
+	}
+}
+
+void replications_add(struct replications *all, size_t n)
+{
+	if (n > 0) {
+		all->least = all->most == 0 || n < all->least ? n : all->least;
+		all->most = n > all->most ? n : all->most;
+	}
+}
+
+const char *replications_text(struct replications all, char out[64])
+{
+	if (all.uneven) {
+		snprintf(out, 64, "%zu or more replications", all.least);
+		return out;
+	}
+	if (all.most <= 1) {
+		return "one replication";
+	}
+	snprintf(out, 64, all.least == all.most ? "%zu replications" : "%zu to %zu replications", all.least, all.most);
+	return out;
+}
+
+static void append_once(const char *sentences, char gap, char *out, size_t size)
+{
+	if (strstr(out, sentences) == NULL) {
+		text_append(out, size, "%c%s", gap, sentences);
+	}
+}
+
+bool layout_shows_troubles(const struct layout *layout)
+{
+	return layout->has_own_caption && !layout->subtracts && layout->n_shown == 1 &&
+		pivot_shows_troubles(&layout->shown[0]->pivot);
+}
+
+void layout_find_marks(const struct layout *layout, bool intervals, struct marks *marks)
+{
+	for (size_t k = 0; k < layout->n_shown; k++) {
+		const struct pivot *pivot = &layout->shown[k]->pivot;
+		for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
+			const bool is_marked = (estimate_of(cell, 1).y.n > 0 || layout->marks_all) &&
+				!layout_shows_troubles(layout);
+			const bool is_unsafe = cell->counts.n_ended[VERDICT_UNSAFE] > 0;
+			marks->has_unsafe |= is_marked && is_unsafe;
+			marks->gaps |= is_marked && !is_unsafe ? cell_troubles(cell) : 0;
+			marks->has_short |= is_marked && !layout->subtracts && cell_is_rough(cell);
+			marks->omits |= intervals && !layout->subtracts && cell_is_extreme_share(cell);
+		}
+	}
+}
+
+void marks_describe(const struct marks *marks, char *out, size_t size)
+{
+	text_append(out, size, "%s", marks->has_unsafe ? " " UNSAFE_MARK ": some runs were unsafe." : "");
+	if (marks->has_short) {
+		text_append(out, size, " " ROUGH_MARK ": short runs can bias this throughput by more than a quarter.");
+	}
+	if (marks->gaps != 0) {
+		text_append(out, size, " " TROUBLE_MARK ": some runs ");
+		gaps_list(marks->gaps, out, size);
+		text_append(out, size, ".");
+	}
+	if ((marks->gaps & 1U << GAP_OF_CONVERGENCE) != 0) {
+		text_append(out, size, " Their changed answers are only a lower bound.");
+	}
+}
+
+/* Adds a line to the caveats that `plot` prints. */
+static void add_further(char *further, const char *name, const char *sentences)
+{
+	if (further != NULL && strstr(further, sentences) == NULL &&
+		strlen(further) + strlen(name) + strlen(sentences) + strlen("  : \n") < CAVEATS_BYTES) {
+		text_append(further, CAVEATS_BYTES, "  %s%s%s\n", name, name[0] != '\0' ? ": " : "", sentences);
+	}
+}
+
+/* Does the caption have each of the caveats? It gives no advice, so they are compared without theirs. */
+static bool caption_has(const char *caption, const struct pivot *pivot, unsigned parts)
+{
+	char lines[CAVEATS_BYTES] = "", *rest;
+	const unsigned without_advice = (parts & CAVEATS_OF_VALUES) != 0 ? CAVEATS_IN_PRINT : 0;
+	pivot_caveats(pivot, parts | without_advice | CAVEATS_ON_LINES, lines, sizeof(lines));
+	for (const char *line = strtok_r(lines, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
+		if (strstr(caption, line) == NULL) {
+			return false;
+		}
+	}
+	return true;
+}
+
+static void tell_further(const struct pivot *pivot, unsigned parts, const char *name, const char *caption)
+{
+	char *further = pivot->request.frame->further, sentences[CAVEATS_BYTES] = "";
+	parts |= CAVEATS_BRIEF | CAVEATS_IN_FIGURE;
+	if (further != NULL && !caption_has(caption, pivot, parts)) {
+		pivot_caveats(pivot, parts, sentences, sizeof(sentences));
+		add_further(further, name, sentences);
+	}
+}
+
+void layout_tell_further(const struct layout *layout, bool intervals, const char *caption)
+{
+	tell_further(&layout->shown[0]->pivot, CAVEATS_OF_RUNS, "", caption);
+	for (size_t k = 0; k < layout->n_shown; k++) {
+		tell_further(&layout->shown[k]->pivot, CAVEATS_OF_VALUES | (intervals ? CAVEATS_OF_INTERVALS : 0),
+			layout->shown[k]->quantity.name, caption);
+	}
+}
+
+/* Appends the facts that no caption may lack: rounded shares of attackers, parts that never began, and inexact worst cases. */
+static void describe_facts(const struct layout *layout, char gap, char *out, size_t size)
+{
+	char lines[CAVEATS_BYTES], *rest;
+	frame_rounded_shares(layout->frame, layout->selected, lines, sizeof(lines));
+	append_once(lines, gap, out, size);
+	for (size_t k = 0; k < layout->n_shown; k++) {
+		const unsigned parts = CAVEATS_OF_WORST | (k == 0 ? CAVEATS_OF_PARTS : 0);
+		lines[0] = '\0';
+		pivot_caveats(&layout->shown[k]->pivot, parts | CAVEATS_IN_FIGURE | CAVEATS_ON_LINES, lines, sizeof(lines));
+		for (const char *line = strtok_r(lines, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
+			append_once(line, gap, out, size);
+		}
+	}
+}
+
+void layout_list_statements(const struct layout *layout, const struct layout *described, char *out, size_t size)
+{
+	describe_keys(described, '\n', out, size);
+	describe_facts(layout, '\n', out, size);
+}
+
+size_t layout_main_caveat(const struct layout *layout, bool intervals, char out[CAVEATS_BYTES])
+{
+	size_t best = SIZE_MAX, n_alike = 0;
+	char sentence[CAVEATS_BYTES], gravest[CAVEATS_BYTES] = "";
+	const char *name = "";
+	for (size_t k = 0; k < layout->n_shown; k++) {
+		const size_t rank = pivot_main_caveat(&layout->shown[k]->pivot, intervals ? CAVEATS_OF_INTERVALS : 0, sentence);
+		if (rank < best) {
+			best = rank;
+			n_alike = 0;
+			name = layout->shown[k]->quantity.name;
+			memcpy(gravest, sentence, sizeof(gravest));
+		}
+		n_alike += strcmp(gravest, sentence) == 0;
+	}
+	out[0] = '\0';
+	if (best != SIZE_MAX) {
+		text_append(out, CAVEATS_BYTES, n_alike < layout->n_shown ? " For %s: %s" : " %.0s%s", name, gravest);
+	}
+	return best;
+}
+
+void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size)
+{
+	struct marks marks = {0};
+	char caveat[CAVEATS_BYTES];
+	describe_facts(layout, ' ', out, size);
+	layout_find_marks(layout, intervals, &marks);
+	marks_describe(&marks, out, size);
+	layout_main_caveat(layout, intervals, caveat);
+	text_append(out, size, "%s", caveat);
+	layout_tell_further(layout, intervals, out);
+}
+
+const char *layout_interval_words(const struct layout *layout, char out[64])
+{
+	unsigned kinds = 0;
+	for (size_t k = 0; k < layout->n_shown; k++) {
+		const struct pivot *pivot = &layout->shown[k]->pivot;
+		for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
+			kinds |= (unsigned)(cell->estimate.n > 1) << cell->kind;
+		}
+	}
+	const unsigned students = 1U << INTERVAL_T | 1U << INTERVAL_LOGIT;
+	out[0] = '\0';
+	if ((kinds & students) == students) {
+		text_append(out, 64, "%s, logit for proportions", interval_words(INTERVAL_T));
+		kinds &= ~students;
+	}
+	for (enum interval_kind kind = INTERVAL_T; kind <= INTERVAL_WILSON; kind++) {
+		if ((kinds >> kind & 1) != 0) {
+			text_append(out, 64, "%s%s", out[0] != '\0' ? "; " : "", interval_words(kind));
+		}
+	}
+	return out;
+}
