@@ -1,5 +1,5 @@
 #include "command.h"
-#include "mpi_sweep.h"
+#include "run/mpi_sweep.h"
 
 #include "studies/bench.h"
 #include "protocols/protocol.h"

@@ -1,8 +1,8 @@
 #include "calibrate_rows.h"
 
 #include "csv_argument.h"
-#include "mpi_sweep.h"
-#include "shared_search.h"
+#include "run/mpi_sweep.h"
+#include "explore/shared_search.h"
 
 #include "analysis/measured_curves.h"
 #include "base/clock.h"

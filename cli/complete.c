@@ -1,7 +1,7 @@
 #include "complete.h"
 
 #include "argument_errors.h"
-#include "modules.h"
+#include "modules/modules.h"
 #include "shipped_scenarios.h"
 
 #include "analysis/figures.h"

@@ -1,13 +1,13 @@
 /* The main program: finds the command, parses its options and runs it. */
 #include "argument_errors.h"
-#include "builtin_plugins.h"
+#include "modules/builtin_plugins.h"
 #include "command.h"
 #include "complete.h"
-#include "list.h"
-#include "modules.h"
+#include "list/list.h"
+#include "modules/modules.h"
 #include "shipped_scenarios.h"
-#include "mpi_sweep.h"
-#include "crash_restart.h"
+#include "run/mpi_sweep.h"
+#include "run/crash_restart.h"
 
 #include "attacks/attack.h"
 #include "base/memory.h"

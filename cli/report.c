@@ -1,5 +1,5 @@
 #include "command.h"
-#include "sweep_notes.h"
+#include "run/sweep_notes.h"
 
 #include "advice/advice.h"
 #include "analysis/report.h"

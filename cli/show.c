@@ -1,14 +1,14 @@
 #include "claims_of_result.h"
 #include "command.h"
 #include "show_plugin_terms.h"
-#include "needed_modules.h"
+#include "modules/needed_modules.h"
 
 #include "base/text_wrap.h"
 #include "lab/kpi_list.h"
 #include "results/show.h"
 #include "scenarios/scenario.h"
-#include "list_notes.h"
-#include "sweep_notes.h"
+#include "list/list_notes.h"
+#include "run/sweep_notes.h"
 
 #include <errno.h>
 #include <stdlib.h>

@@ -26,7 +26,7 @@ TEST(the_groups_have_only_names_that_exist)
 {
 	expect(ON_SCREEN(
 			   "list protocols attacks aggregators faults workloads scorers predictors kpis keys tables scenarios") //
-		"sed -n '/^} groups/,/^};/p' $SOURCE/cli/list_brief.c | tr -d '\\n' | grep -o '{\"[^}]*}' | "
+		"sed -n '/^} groups/,/^};/p' $SOURCE/cli/list/list_brief.c | tr -d '\\n' | grep -o '{\"[^}]*}' | "
 		"cut -d , -f 3 | tr -d '\"}' >names && grep -w krum names && "
 		"for name in $(cat names); do grep -q \"^  $name \" screen || { echo $name; exit 1; }; done",
 		0, NULL);

@@ -1,4 +1,4 @@
-#include "builtin_plugins.h"
+#include "modules/builtin_plugins.h"
 
 __attribute__((constructor)) static void add_all(void)
 {

@@ -22,7 +22,7 @@ static struct {
 	{"analysis/figures/layout/palette.c", NULL,
 		"the colours of protocols, which must also hold for older result files"},
 	{"analysis/figures/plot_driver.c", NULL, "kinds of figures, such as `line` and `path`"},
-	{"cli/new_copy.c", NULL, "the plugins whose source is installed"},
+	{"cli/new/new_copy.c", NULL, "the plugins whose source is installed"},
 	{"lab/settings/unstated_keys.c", "protocol.batch_delay", "the legend names this key of any protocol that has it"},
 	{"lab/settings/unstated_keys.c", "protocol.batch", "the same key has no effect on batches of one"},
 	{"lab/settings/unstated_keys.c", "pre_vote", "the legend names this key of any protocol that has it"},

@@ -2,7 +2,7 @@
  *
  * A crash leaves memory that can't be trusted, so nothing is repaired within the process. The signal handler finds out
  * which run the thread was executing and why it crashed, and reports that. The whole process is then replaced by a new
- * one (cli/crash_restart.c). Runs that do not crash pay nothing.
+ * one (cli/run/crash_restart.c). Runs that do not crash pay nothing.
  *
  * Once a module is loaded, an assertion, abort(), a null pointer and a division by zero end only their run
  * (base/abort_guard.h). */

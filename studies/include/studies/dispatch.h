@@ -1,7 +1,7 @@
 /* A sweep over several processes: a dispatcher assigns runs to workers and keeps their results.
  *
  * Which worker executes a run changes no byte of it. The caller transports the messages: over a socket to a worker on
- * the same machine, between machines by their launcher (cli/mpi_sweep.c). */
+ * the same machine, between machines by their launcher (cli/run/mpi_sweep.c). */
 #ifndef LAB_DISPATCH_H
 #define LAB_DISPATCH_H
 

@@ -144,7 +144,7 @@ TEST(every_kind_with_gateways)
 	}
 }
 
-/* No kind is missing above. Only scripts have a common coin, so tests/cli/test_assumptions.c has its scheduler. */
+/* No kind is missing above. Only scripts have a common coin, so tests/cli/explore/test_assumptions.c has its scheduler. */
 TEST(all_kinds)
 {
 	for (size_t i = 0; fault_registry.plugins[i] != NULL; i++) {

@@ -1,9 +1,9 @@
 /* synod explore --worst: checks the options, and has the attacks ranked. */
 #include "explore_worst.h"
-#include "needed_modules.h"
+#include "modules/needed_modules.h"
 
-#include "invoke_run_command.h"
-#include "progress.h"
+#include "run/invoke_run_command.h"
+#include "run/progress.h"
 #include "shared_search.h"
 #include "violation_files.h"
 

@@ -6,7 +6,7 @@
 #define CLI_EFFECT_TRIALS_H
 
 #include "command.h"
-#include "crash_restart.h"
+#include "run/crash_restart.h"
 
 #include "summary/summary.h"
 

@@ -1,5 +1,5 @@
 #include "violation_files.h"
-#include "needed_modules.h"
+#include "modules/needed_modules.h"
 
 #include "base/file_digest.h"
 #include "base/memory.h"
@@ -7,7 +7,7 @@
 #include "base/marker_words.h"
 #include "base/text_ends.h"
 #include "command.h"
-#include "modules.h"
+#include "modules/modules.h"
 #include "trace_figure.h"
 #include "trace_story.h"
 

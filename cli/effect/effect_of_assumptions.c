@@ -5,7 +5,7 @@
  * variation that has crashed. */
 #include "effect_trials.h"
 
-#include "progress.h"
+#include "run/progress.h"
 
 #include "base/clock.h"
 #include "base/memory.h"

@@ -97,7 +97,7 @@ class New(unittest.TestCase):
 
     def test_each_template_of_a_plugin(self) -> None:
         kinds = re.split(", | or ", re.search("KIND is (.*)", self.output("synod new --help"))[1])
-        templates = (Path(__file__).parents[2] / "scenarios/new").glob("*.lua")
+        templates = (Path(__file__).parents[3] / "scenarios/new").glob("*.lua")
         self.assertLessEqual({path.stem for path in templates}, set(kinds))
         for kind in kinds:
             for name in f"my-{kind}.lua", f"my-{kind}.c":

@@ -3,7 +3,7 @@
 
 #include "attack_fault_effect.h"
 #include "effect_trials.h"
-#include "mpi_sweep.h"
+#include "run/mpi_sweep.h"
 #include "results/output.h"
 
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* See effect_trials.h. */
 #include "effect_trials.h"
 
-#include "progress.h"
+#include "run/progress.h"
 
 #include "base/clock.h"
 #include "base/memory.h"

@@ -3,8 +3,8 @@
 #include "base/cleanup.h"
 #include "base/memory.h"
 #include "command.h"
-#include "modules.h"
-#include "mpi_sweep.h"
+#include "modules/modules.h"
+#include "run/mpi_sweep.h"
 
 #include <errno.h>
 #include <inttypes.h>

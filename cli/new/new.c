@@ -7,7 +7,7 @@
 #include "base/text_ends.h"
 #include "base/text_split.h"
 #include "command.h"
-#include "list_schema.h"
+#include "list/list_schema.h"
 #include "new_copy.h"
 #include "new_data.h"
 #include "new_script.h"

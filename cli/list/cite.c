@@ -1,6 +1,6 @@
 /* synod cite: the references for a paper that uses a result. */
 #include "command.h"
-#include "modules.h"
+#include "modules/modules.h"
 #include "references.h"
 #include "source_root.h"
 

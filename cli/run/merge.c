@@ -2,7 +2,7 @@
 #include "base/memory.h"
 #include "command.h"
 #include "earlier_runs.h"
-#include "module_notes.h"
+#include "modules/module_notes.h"
 
 #include "studies/extend.h"
 #include "studies/run_all.h"

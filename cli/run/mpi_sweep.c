@@ -10,8 +10,8 @@
 #include "command.h"
 #include "invoke_run_command.h"
 #include "launcher.h"
-#include "module_notes.h"
-#include "modules.h"
+#include "modules/module_notes.h"
+#include "modules/modules.h"
 
 #include <errno.h>
 #include <fcntl.h>

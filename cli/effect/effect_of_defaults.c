@@ -2,7 +2,7 @@
  * between points. After a crash, the new process continues behind the trial that crashed, and `carried` has the doubtful keys. */
 #include "effect_trials.h"
 
-#include "progress.h"
+#include "run/progress.h"
 
 #include "base/memory.h"
 #include "base/text_wrap.h"

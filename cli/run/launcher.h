@@ -1,4 +1,4 @@
-/* The interface of the MPI module (cli/mpi.c). The program itself is not linked with MPI, since MPI_Init
+/* The interface of the MPI module (cli/run/mpi.c). The program itself is not linked with MPI, since MPI_Init
  * alone takes 0.3 s. Only a process that was started by a launcher loads the module. */
 #ifndef CLI_LAUNCHER_H
 #define CLI_LAUNCHER_H

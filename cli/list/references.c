@@ -1,6 +1,6 @@
 #include "references.h"
 
-#include "modules.h"
+#include "modules/modules.h"
 #include "references_lines.h"
 
 #include <string.h>

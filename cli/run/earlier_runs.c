@@ -7,7 +7,7 @@
  * and panels do not prevent the reuse of a run. A point is not reused if it reads a pipe, or if another point of the
  * sweep has the same settings. */
 #include "earlier_runs.h"
-#include "module_notes.h"
+#include "modules/module_notes.h"
 
 #include "base/file_digest.h"
 #include "base/for_python.h"

@@ -5,7 +5,7 @@
 #include "base/memory.h"
 #include "base/text_wrap.h"
 #include "lab/point_settings.h"
-#include "module_notes.h"
+#include "modules/module_notes.h"
 #include "results/repairs.h"
 #include "scenarios/as_data.h"
 
