@@ -25,7 +25,6 @@
 #include <gsl/gsl_errno.h>
 #include <errno.h>
 #include <signal.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -40,37 +39,6 @@ static const struct {
 	const char *heading;
 } groups[] = {{&command_new, "The usual commands"}, {&command_check, "Inspect a scenario or a run"},
 	{&command_explore, "Search, fit and measure"}, {&command_pack, "Share and repeat results"}, {NULL}};
-
-void complain(const char *format, ...)
-{
-	va_list arguments;
-	va_start(arguments, format);
-	fputs("synod: error: ", stderr);
-	vfprintf(stderr, format, arguments);
-	fputc('\n', stderr);
-	va_end(arguments);
-}
-
-int output_failed(const struct results_error *error)
-{
-	complain("%s", error->text);
-	return error->other ? EXIT_USAGE : EXIT_ENVIRONMENT;
-}
-
-bool option_number(const char *option, const char *text, long long min, long long max, long long *number)
-{
-	char *end;
-	errno = 0;
-	if (text == NULL) {
-		return true;
-	}
-	*number = strtoll(text, &end, 10);
-	if (errno != 0 || end == text || *end != '\0' || *number < min || *number > max) {
-		complain("%s takes a whole number from %lld to %lld, got '%s'", option, min, max, text);
-		return false;
-	}
-	return true;
-}
 
 static void print_usage(void)
 {
