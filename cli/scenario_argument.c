@@ -1,11 +1,11 @@
-/* Finds the program's data files, starting from the location of the program. */
+/* Reads the scenario that a command was given (command.h): a file, a shipped scenario, standard input, or the scenario of a
+ * result file. It adds the checks that the reader cannot make, such as those of the KPIs in claims and panels. */
 #include "argument_errors.h"
 #include "claims_of_result.h"
 #include "command.h"
 #include "file_versions.h"
 #include "modules/modules.h"
 #include "shipped_scenarios.h"
-#include "source_root.h"
 #include "modules/needed_modules.h"
 
 #include "analysis/caption_keys.h"
@@ -25,49 +25,10 @@
 #include "base/param_kind.h"
 #include "base/system.h"
 
-#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-/* Returns root/folder if it is readable, otherwise NULL. The caller frees it. */
-static char *readable(const char *root, const char *folder)
-{
-	char *path;
-	if (asprintf(&path, "%s/%s", root, folder) < 0) {
-		return NULL;
-	}
-	if (access(path, R_OK) == 0) {
-		return path;
-	}
-	free(path);
-	return NULL;
-}
-
-/* An installed program uses PROGRAM/../share/synod/NAME. Otherwise the folder is in the source tree, beside
- * the build folder or at the place of compilation. */
-char *data_folder(const char *name)
-{
-	char program[PATH_MAX];
-	system_program_folder(program);
-	const char *source = strcmp(name, "gnuplot") == 0 ? "analysis/figures/gnuplot" : name;
-	char *installed;
-	char *beside;
-	if (asprintf(&installed, "../share/synod/%s", name) < 0) {
-		return NULL;
-	}
-	if (asprintf(&beside, "../%s", source) < 0) {
-		free(installed);
-		return NULL;
-	}
-	char *path = readable(program, installed);
-	path = path != NULL ? path : readable(program, beside);
-	path = path != NULL ? path : readable(SYNOD_SOURCE_ROOT, source);
-	free(installed);
-	free(beside);
-	return path;
-}
 
 static bool is_same_file(const char *a, const char *b)
 {
