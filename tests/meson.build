@@ -1,4 +1,4 @@
-# Tests mirror the sources: tests/sim/test_queue.c for sim/engine/queue.c. runs/ has the tests of whole runs.
+# Tests mirror the sources: tests/lab/attackers/test_twins.c for lab/attackers/twins.c. runs/ has the tests of whole runs.
 # Each folder is a suite, whose files share one program (testing/test.h).
 subdir('testing')
 if not has_scripts

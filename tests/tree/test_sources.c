@@ -9,6 +9,7 @@
 #include <string.h>
 
 #define FILE_LINES_MAX 800
+#define LOOSE_FILES_MAX 45
 #define LAB_LINES_MAX 180
 #define LAB_MEMBERS_MAX 25
 
@@ -225,6 +226,26 @@ TEST(files_are_short)
 		snprintf(what, sizeof(what), "%u lines, at most %u", n, most);
 		if (n > most) {
 			complain("file", path, what);
+		}
+	}
+	expect_none();
+}
+
+/* Newcomers open these folders first, so most of their files belong in subfolders. */
+TEST(folders_are_not_crowded)
+{
+	static const char *const folders[] = {"cli", "lab", "scenarios/reader", "analysis/figures", "base"};
+	for (size_t k = 0; k < COUNT(folders); k++) {
+		unsigned n = 0;
+		for (size_t i = 0; i < tree.n; i++) {
+			const char *path = tree.all[i].path;
+			n += source_in(path, folders[k]) && source_name(path) == path + strlen(folders[k]) + 1;
+		}
+		assert_true(n > 0);
+		if (n > LOOSE_FILES_MAX) {
+			char what[100];
+			snprintf(what, sizeof(what), "%u loose C files and headers, at most %d", n, LOOSE_FILES_MAX);
+			complain("folder", folders[k], what);
 		}
 	}
 	expect_none();
