@@ -1,5 +1,8 @@
 /* See expected_memory.h. The reports of the latest items form a queue, which drops them when the replica has closed them.
  *
+ * The copy learns from all reports that were sent, so the attackers assume that every report arrives in time. For an
+ * equivocating attacker, it learns from only one of the conflicting reports.
+ *
  * The copy of the memory does not include true values that audits reveal in the meantime, or any state that an
  * external program keeps outside `context.memory`. */
 #include "expected_memory.h"
