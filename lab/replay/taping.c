@@ -85,7 +85,7 @@ void taping_begin(struct lab *lab, const struct taping *taping)
 		protocol->finish = NULL;
 		tape_replay(&lab->world, taping->tape);
 	} else {
-		tape_record(&lab->world, taping->tape, receive);
+		tape_record(&lab->world, taping->tape, taping->n_replays, receive);
 	}
 	tape_note(&lab->world, lab->seed);
 }

@@ -552,7 +552,7 @@ void replica_charge_execution(struct node *node, const struct batch *batch)
 	for (uint32_t i = 0; i < batch->n; i++) {
 		n_new += !replica_has_executed(replica, batch->transactions[i]);
 	}
-	ON_TRAFFIC(node->world, (uint64_t)node->id << 32 | n_new, world_execute(node->world, node->id, n_new));
+	world_execute(node->world, node->id, n_new);
 	if (lab_of(node)->clients->endorsers != NULL) {
 		endorser_begins_block(lab_of(node), node, batch);
 	}

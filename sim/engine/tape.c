@@ -20,10 +20,21 @@ void tape_share_flag(struct world *world, bool *flag)
 	}
 	if (deck->n_flags < SHARED_FLAGS_MAX) {
 		deck->flags[deck->n_flags++] = flag;
-	} else if (deck->recorder.tape != NULL) {
+	} else {
+		tape_abandon(world);
+	}
+}
+
+void tape_abandon(struct world *world)
+{
+	if (world->side == TAPE_OFF) {
+		return;
+	}
+	if (world->deck->recorder.tape != NULL) {
 		recorder_give_up(world);
 	} else {
-		player_require(world, false);
+		world->deck->player.has_departed = true;
+		world->deck->player.departure = NULL;
 	}
 }
 
@@ -180,8 +191,8 @@ bool tape_end(struct world *world)
 		return !deck->player.has_departed && deck->player.word == deck->player.end &&
 			deck->checksum == deck->player.tape->last_checksum;
 	}
-	/* A module that aborts leaves the world within the traffic. The work of models shares the protocol's processors. */
-	if (world->side != TAPE_HOST || world->processors != NULL) {
+	/* The work of models shares the protocol's processors. */
+	if (world->side != TAPE_HOST || world->processors != NULL || !recorder_pays(world)) {
 		recorder_give_up(world);
 		return false;
 	}

@@ -41,7 +41,9 @@ union tape_word {
 };
 
 struct tape_entry {
-	uint32_t checksum; /* its lower half, as the host has left it */
+	/* The lowest bits of the checksum as the host has left it, and after its answers. A difference stays in the checksum, so
+	 * if these bits miss it, a later entry or tape_end finds it. */
+	uint16_t checksum_left, checksum_answered;
 	uint32_t kind : 5, n_arguments : 5, executed_asked : 1, node : 21;
 	uint32_t n_records, n_questions; /* since the previous entry */
 	sim_time now;
@@ -51,6 +53,11 @@ struct tape_entry {
 
 #define ENTRY_WORDS (sizeof(struct tape_entry) / sizeof(union tape_word))
 #define ENTRY_ARGUMENTS_MAX 31
+
+static inline unsigned words_of(size_t size)
+{
+	return (unsigned)((size + sizeof(union tape_word) - 1) / sizeof(union tape_word));
+}
 
 /* Questions about a transaction. They change nothing and need no clock, so a replay asks them just before the next entry. */
 enum question_kind { QUESTION_EXECUTED, QUESTION_BYTES, QUESTION_SUBMITTED, QUESTION_KEY, QUESTION_ITEM };
@@ -89,8 +96,10 @@ struct tape_deck {
 	struct {
 		struct tape *tape;           /* NULL: the world replays */
 		const struct host_ops *host; /* while the traffic has the recorder's functions in their place */
+		uint32_t n_replays;
+		size_t n_entries;
 		void (*protocol_receive)(struct node *, const struct message *);
-		uint32_t checksum;     /* as the host has left it */
+		uint16_t checksum;     /* as the host has left it */
 		uint32_t first_record; /* in the digest's buffer: the first one that is neither the host's nor on the tape */
 		size_t n_records, n_questions;   /* on the tape at the last entry */
 		uint64_t flags_left, flags_told; /* as the host has left them, and as the last ENTRY_FLAGS has them */
@@ -129,12 +138,13 @@ static inline void tape_note_world(struct world *world)
 void recorder_leave_host(struct world *world);
 /* The traffic calls a function of the host. `context` must be valid in other runs too. */
 void recorder_call_host(struct world *world, world_call function, const void *context, uint64_t argument);
+/* Are the expected replays likely to save more time than the recording so far has cost? */
+bool recorder_pays(const struct world *world);
 /* The run goes on without a tape. */
 void recorder_give_up(struct world *world);
 
 /* In tape_player.c. Plays the entries up to the traffic's return. */
 void player_play(struct world *world, void *result, size_t size);
-void player_require(struct world *world, bool is_on_tape);
 
 /* In tape.c, for the engine. tape_call_at is world_call_at on the host's side. */
 void tape_call_at(struct world *world, sim_time at_ns, struct call call);

@@ -47,17 +47,15 @@ void tape_replay(struct world *world, const struct tape *tape)
 	world->side = TAPE_HOST;
 }
 
-bool tape_has_departed(const struct world *world)
+/* Returns only during the set-up of a run, which cannot be left with a jump. tape_try then refuses the run. */
+static void depart(struct tape_deck *deck, void *result, size_t size)
 {
-	return world->deck != NULL && world->deck->player.has_departed;
-}
-
-void player_require(struct world *world, bool is_on_tape)
-{
-	struct tape_deck *deck = world->deck;
-	deck->player.has_departed |= !is_on_tape;
-	if (deck->player.has_departed && deck->player.departure != NULL) {
+	deck->player.has_departed = true;
+	if (deck->player.departure != NULL) {
 		longjmp(*deck->player.departure, 1);
+	}
+	if (size > 0) {
+		memset(result, 0, size);
 	}
 }
 
@@ -69,7 +67,7 @@ void tape_try(struct world *world, void (*work)(void *context), void *context)
 	}
 	jmp_buf departure;
 	world->deck->player.departure = &departure;
-	if (!tape_has_departed(world) && setjmp(departure) == 0) {
+	if (!world->deck->player.has_departed && setjmp(departure) == 0) {
 		work(context);
 	}
 	world->deck->player.departure = NULL;
@@ -105,28 +103,28 @@ static inline void catch_up(struct world *world, const struct tape_entry *entry)
 void player_play(struct world *world, void *result, size_t size)
 {
 	struct tape_deck *deck = world->deck;
-	for (;;) {
+	while (!deck->player.has_departed && deck->player.word < deck->player.end) {
 		tape_note_world(world);
 		const struct tape_entry *entry = (const void *)deck->player.word;
-		if (deck->player.has_departed || deck->player.word == deck->player.end ||
-			entry->checksum != (uint32_t)deck->checksum) {
-			player_require(world, false);
+		if (entry->checksum_left != (uint16_t)deck->checksum) {
 			break;
 		}
 		deck->player.word += ENTRY_WORDS + entry->n_arguments;
 		catch_up(world, entry);
+		if (entry->checksum_answered != (uint16_t)deck->checksum) {
+			break;
+		}
 		if (entry->kind != ENTRY_RETURN) {
 			tape_tell_host(world, entry->kind, &world->nodes[entry->node], entry->arguments);
 			continue;
 		}
-		assert(size <= entry->n_arguments * sizeof(entry->arguments[0]));
+		if (entry->n_arguments != words_of(size)) {
+			break;
+		}
 		if (size > 0) {
 			memcpy(result, entry->arguments, size);
 		}
 		return;
 	}
-	/* The set-up of a run cannot be left with a jump, so it goes on until tape_try refuses the run. */
-	if (size > 0) {
-		memset(result, 0, size);
-	}
+	depart(deck, result, size);
 }

@@ -94,8 +94,8 @@ static void before_flush(struct digest *digest)
 	}
 }
 
-void tape_record(
-	struct world *world, struct tape *tape, void (*protocol_receive)(struct node *, const struct message *))
+void tape_record(struct world *world, struct tape *tape, uint32_t n_replays,
+	void (*protocol_receive)(struct node *, const struct message *))
 {
 	assert(world->deck == NULL);
 	assert(queue_is_empty(&world->traffic->queue));
@@ -105,6 +105,7 @@ void tape_record(
 	struct tape_deck *deck = memory_zeroed(1, sizeof(*deck));
 	deck->calls.free = FREE_NONE;
 	deck->recorder.tape = tape;
+	deck->recorder.n_replays = n_replays;
 	deck->recorder.protocol_receive = protocol_receive;
 	world->deck = deck;
 	world->side = TAPE_HOST;
@@ -133,6 +134,27 @@ static const struct batch *keep_batch(struct world *world, const struct batch *b
 	return *known;
 }
 
+/* These times were fitted to PBFT, Raft, Tendermint, HotStuff, `central` and `none` with 4 and 10 validators, and rounded against
+ * the replay. An event of the traffic leaves one record. With a constant delay, all copies of a broadcast share their work. */
+#define SIMULATING_EVENT_NS 70
+#define SIMULATING_CONSTANT_EVENT_NS 18
+#define RECORDING_EVENT_NS 10
+#define RECORDING_ENTRY_NS 45
+#define REPLAYING_ENTRY_NS 10
+#define ENTRIES_PER_LOOK 4096 /* chosen: the start of a run is not typical of it */
+
+/* A replay gains little if most messages end in a call of the host, as they do without a protocol. */
+bool recorder_pays(const struct world *world)
+{
+	const struct tape_deck *deck = world->deck;
+	const double n_events = (double)deck->recorder.tape->records.n, n_entries = (double)deck->recorder.n_entries;
+	const double event_ns = world->constant_ns >= 0 && !world->queued ? SIMULATING_CONSTANT_EVENT_NS
+																	  : SIMULATING_EVENT_NS;
+	const double saved_ns = event_ns * n_events - REPLAYING_ENTRY_NS * n_entries;
+	const double cost_ns = RECORDING_EVENT_NS * n_events + RECORDING_ENTRY_NS * n_entries;
+	return deck->recorder.n_replays == 0 || deck->recorder.n_replays * saved_ns > cost_ns;
+}
+
 /* Writes an entry, and passes control to the host. Returns the place of its arguments; NULL: the recording has given up. */
 static union tape_word *write_entry(struct world *world, enum entry_kind kind, uint32_t node, unsigned n_arguments)
 {
@@ -140,6 +162,9 @@ static union tape_word *write_entry(struct world *world, enum entry_kind kind, u
 	assert(n_arguments <= ENTRY_ARGUMENTS_MAX);
 	struct tape_deck *deck = world->deck;
 	struct tape *tape = deck->recorder.tape;
+	if (++deck->recorder.n_entries % ENTRIES_PER_LOOK == 0 && world->side == TAPE_TRAFFIC && !recorder_pays(world)) {
+		recorder_give_up(world);
+	}
 	if (world->side == TAPE_TRAFFIC) {
 		keep_records(world);
 	}
@@ -151,7 +176,8 @@ static union tape_word *write_entry(struct world *world, enum entry_kind kind, u
 		return NULL;
 	}
 	*entry = (struct tape_entry){
-		.checksum = deck->recorder.checksum,
+		.checksum_left = deck->recorder.checksum,
+		.checksum_answered = (uint16_t)deck->checksum,
 		.kind = kind & 31,
 		.n_arguments = n_arguments & 31,
 		.executed_asked = world->executed_asked,
@@ -185,8 +211,7 @@ static union tape_word *enter_host(struct world *world, enum entry_kind kind, ui
 
 void tape_return(const struct world *of, const void *result, size_t size)
 {
-	const unsigned n_words = (unsigned)((size + sizeof(union tape_word) - 1) / sizeof(union tape_word));
-	union tape_word *place = enter_host(of->nodes->world, ENTRY_RETURN, 0, n_words);
+	union tape_word *place = enter_host(of->nodes->world, ENTRY_RETURN, 0, words_of(size));
 	if (place != NULL && size > 0) {
 		memcpy(place, result, size);
 	}
@@ -383,7 +408,7 @@ void recorder_leave_host(struct world *world)
 	struct tape_deck *deck = world->deck;
 	assert(world->side == TAPE_HOST);
 	tape_note_world(world);
-	deck->recorder.checksum = (uint32_t)deck->checksum;
+	deck->recorder.checksum = (uint16_t)deck->checksum;
 	deck->recorder.flags_left = tape_flags(deck);
 	deck->recorder.first_record = world->digest.n;
 	deck->recorder.host = world->ops;

@@ -73,6 +73,7 @@ static void find_groups(struct run_order *order, const struct run_all_request *r
 		order->points[n_others + i] = keyed[i].point;
 		if (i > 0 && by_key(&keyed[i - 1], &keyed[i]) == 0) {
 			order->group[keyed[i].point] = order->group[keyed[i - 1].point];
+			order->has_groups = true;
 		}
 	}
 	free(keyed);
@@ -111,6 +112,7 @@ void run_order_init(struct run_order *order, const struct run_all_request *reque
 		.points = memory_zeroed(n, sizeof(*order->points)),
 		.position = memory_zeroed(n, sizeof(*order->position)),
 		.group = memory_zeroed(n, sizeof(*order->group)),
+		.groups = memory_zeroed(n, sizeof(*order->groups)),
 	};
 	for (uint32_t point = 0; point < n; point++) {
 		order->points[point] = order->group[point] = point;
@@ -126,6 +128,7 @@ void run_order_finish(struct run_order *order)
 	free(order->points);
 	free(order->position);
 	free(order->group);
+	free(order->groups);
 }
 
 static void clear(struct taken_runs *taken)
@@ -149,6 +152,21 @@ bool run_order_shares(const struct run_order *order, uint64_t run, uint64_t othe
 {
 	const uint64_t n = order->n_replications;
 	return run % n == other % n && order->group[run / n] == order->group[other / n];
+}
+
+void run_order_count(const struct run_order *order, uint64_t run)
+{
+	order->groups[order->group[run / order->n_replications]].credit++;
+}
+
+uint32_t run_order_n_following(const struct run_order *order, const struct taken_runs *taken, uint64_t run)
+{
+	const uint32_t n_most = 64; /* chosen; counting all would take quadratic time */
+	uint32_t n = 0;
+	while (n < n_most && taken->next + n < taken->end && run_order_shares(order, run, taken->runs[taken->next + n])) {
+		n++;
+	}
+	return n;
 }
 
 void run_order_take_group(
@@ -176,6 +194,7 @@ void run_order_take_range(const struct run_order *order, struct run_range range,
 	sort_stable(taken->runs, taken->end, sizeof(*taken->runs), order_integers);
 	for (size_t i = 0; i < taken->end; i++) {
 		taken->runs[i] = run_in_order(order, taken->runs[i]);
+		run_order_count(order, taken->runs[i]);
 	}
 }
 

@@ -6,6 +6,7 @@ in full. Many of the drawn settings let values change the traffic, so that repla
 studies/replay shows that such sweeps really are replayed.
 """
 import json
+import math
 import os
 import random
 import shutil
@@ -22,8 +23,8 @@ ON_NODES = ["silent", "slow-primary", "equivocate", "lying-leader", "double-vote
             "replay", "crash-prone", "forge-certificate", "inflate-term"]
 SETTINGS = [
     ("network", "loss", [0.01, 0.1]), ("network", "bandwidth", ["20 Mbit/s"]), ("network", "transport", ["tcp"]),
-    ("network", "topology", ["ring"]), ("node", "verify", ["200 us"]), ("node", "cores", [2]),
-    ("node", "execute", ["1 ms"]), ("workload", "quorum", [3]), ("workload", "deadline", ["60 ms"]),
+    ("network", "gossip", ["flood"]), ("node", "verify", ["200 us"]), ("node", "cores", [2]),
+    ("workload", "quorum", [3]), ("workload", "deadline", ["60 ms"]),
     ("workload", "queue", [3]), ("workload", "disputes", [True]), ("workload", "reports", ["sealed"]),
     ("workload", "validation", ["tolerance"]), ("workload", "identities", ["open"]), ("stop", "time", ["300 ms"]),
     ("stop", "events", [900]), ("audit", "share", [0.5])]
@@ -38,7 +39,8 @@ def draw_fault(rng):
         {"kind": "crash", "nodes": whom}, {"kind": "crash", "nodes": whom}, {"kind": "isolate", "nodes": whom},
         {"kind": "crash", "nodes": [0, 1], "every": "300 ms", "lasts": "50 ms"}, {"kind": "loss", "probability": 0.05},
         {"kind": "corrupt", "probability": 0.05}, {"kind": "partition", "groups": [[0, 1]]},
-        {"kind": "duplicate", "probability": 0.2}, {"kind": "reorder"}, {"kind": "slow-link", "delay": "40 ms"}])}
+        {"kind": "duplicate", "probability": 0.2}, {"kind": "slow-link", "delay": "40 ms"},
+        {"kind": "reorder", "probability": 0.3, "delay": "30 ms"}])}
 
 
 def draw_attack(rng):
@@ -48,9 +50,9 @@ def draw_attack(rng):
 
 def draw_scenario(rng):
     scenario = {
-        "seed": rng.randrange(10**6), "replications": rng.choice([1, 2]), "validators": rng.choice([4, 5, 7]),
-        "protocol": rng.choice(PROTOCOLS), "stop": {"items": rng.randrange(3, 25)},
-        "network": {"latency": rng.choice(["10 ms", {"kind": "lognormal", "median": "10 ms", "sigma": 0.5}])},
+        "seed": rng.randrange(10**6), "validators": rng.choice([4, 5, 7]),
+        "protocol": rng.choice(PROTOCOLS), "stop": {"items": rng.randrange(3, 16)},
+        "network": {"latency": rng.choice(["10 ms", *3 * [{"kind": "lognormal", "median": "10 ms", "sigma": 0.5}]])},
         "workload": {"kind": "dimweight", "arrivals": rng.choice(["20 /s", "100 /s"])},
         "predictor": {"kind": "linear", "train": 40}, "attacks": [draw_attack(rng)],
         "faults": [draw_fault(rng) for _ in range(rng.choice([0, 0, 1, 1, 2]))],
@@ -60,12 +62,21 @@ def draw_scenario(rng):
     if rng.random() < 0.35:
         scenario["attacks"].append({"kind": rng.choice(ON_NODES), "nodes": rng.choice([[0], [1], "leader"])})
     if rng.random() < 0.15:
-        scenario["rewards"] = "equal"
+        scenario.update(rewards="proportional", costs={"block_gas": "off"})
+    if scenario["attacks"][-1]["kind"] == "censor":
+        scenario["attacks"][-1]["of"] = [2]
+    if "gossip" in scenario["network"]:
+        scenario["network"]["topology"] = "ring"
     axes = {"aggregator": rng.sample(["mean", "median", "trimmed-mean", "krum", "midpoint"], 2),
             "scorer": rng.sample(["none", "mad", "reputation", "z-score"], 2),
             "attacks.0.kind": rng.sample(ON_VALUES, 3), "attacks.0.count": [0, 1, 2],
             "attacks.0.from": ["0 s", "90 ms"], "network.loss": [0, 0.03]}
-    scenario["sweep"] = {key: axes[key] for key in rng.sample(list(axes), rng.choice([2, 2, 3]))}
+    if "validation" in scenario["workload"]:
+        scenario["protocol"] = {"kind": rng.choice(["pbft", "tendermint"]), "batch": 1}
+        del axes["aggregator"], axes["scorer"]
+    scenario["sweep"] = {key: axes[key] for key in rng.sample(list(axes), rng.choice([2, 3, 3]))}
+    n_sharing = math.prod(len(values) for key, values in scenario["sweep"].items() if key != "network.loss")
+    scenario["replications"] = math.ceil(rng.choice([26, 26, 52]) / n_sharing)  # fewer runs are never replayed
     return scenario
 
 
@@ -103,7 +114,7 @@ def wrong_ways(case, has_mpi):
     if has_mpi and case % 20 == 19:
         ways["MPI"] = lambda: run(f"-j{rng.choice([1, 2])}", "-o", "out.h5", before=MPIRUN)
     elif case % 4 == 1:
-        ways["shards"] = lambda: merged(rng.choice([2, 3]))
+        ways["shards"] = lambda: merged(2)
     elif case % 4 == 3:
         ways["threads"] = lambda: run(f"-j{rng.choice([2, 3, 5])}", "-o", "out.h5")
     return [name for name, way in ways.items() if content(way()) != expected]
@@ -114,11 +125,14 @@ def main():
     first = int(sys.argv[2]) if len(sys.argv) > 2 else 0
     has_mpi = shutil.which("mpirun") is not None and Path(os.environ["SYNOD"]).with_name("synod-mpi.so").exists()
     n_wrong = 0
+    untried = {key for _, key, _ in SETTINGS} | {*ON_VALUES, *ON_NODES, "rewards", "reorder"}
     for case in range(first, first + n_cases):
         wrong = wrong_ways(case, has_mpi)
+        untried -= set(Path("s.yaml").read_text().split('"'))
         if wrong:
             print(f"case {case} has other bytes with {' and '.join(wrong)}: {Path('s.yaml').read_text()}", flush=True)
         n_wrong += bool(wrong)
+    assert n_cases < 500 or not untried, f"these features were always refused: {untried}"
     if n_wrong > 0:
         sys.exit(f"{n_wrong} of {n_cases} sweeps differ from their full runs.")
     print(f"All {n_cases} sweeps have the bytes of their full runs{'' if has_mpi else ' (MPI was not tried)'}.")

@@ -48,7 +48,7 @@ static struct host *begin(struct tape *tape, bool replays, const struct conduct 
 	if (replays) {
 		tape_replay(&host->world, tape);
 	} else {
-		tape_record(&host->world, tape, NULL);
+		tape_record(&host->world, tape, 0, NULL);
 	}
 	world_call_at(&host->world, conduct->sends_at, send_first, host, 0);
 	return host;

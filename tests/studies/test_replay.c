@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#define RUNS_MAX 24
+#define RUNS_MAX 84
 
 struct seen {
 	struct run_summary summaries[RUNS_MAX];
@@ -29,11 +29,11 @@ static bool never(void *context)
 }
 
 /* Returns the number of replayed runs, and requires the results of full runs. */
-static uint64_t n_replayed(const char *settings, const char *sweep)
+static uint64_t n_replayed(int n_replications, const char *settings, const char *sweep)
 {
-	struct study *study = study_open("replications: 2\nvalidators: 4\nstop: {items: 8}\n"
-									 "predictor: {kind: linear, train: 40}\n%s\nsweep: {%s}\n",
-		settings, sweep);
+	struct study *study = study_open("validators: 10\n"
+									 "predictor: {kind: linear, train: 40}\nreplications: %d\n%s\nsweep: {%s}\n",
+		n_replications, settings, sweep);
 	static struct seen seen[2];
 	for (int is_full = 0; is_full < 2; is_full++) {
 		const struct run_all_request request = {.file = study->file,
@@ -59,34 +59,42 @@ static uint64_t n_replayed(const char *settings, const char *sweep)
 	return seen[0].n_replayed;
 }
 
-#define PARCELS "workload: dimweight\nattacks: [{kind: targeted, count: 1}]\n"
+#define RANDOM_DELAYS "network: {latency: {kind: lognormal, median: 9 ms, sigma: 0.3}}\n"
+#define SHORT "stop: {items: 8}\n" RANDOM_DELAYS
+#define PARCELS SHORT "workload: dimweight\nattacks: [{kind: targeted, count: 1}]\n"
 #define DEFENCES "aggregator: [mean, median], scorer: [none, mad]"
 
 TEST(one_run_of_each_group_and_replication_is_simulated)
 {
-	assert_int_equal(n_replayed(PARCELS "protocol: pbft", DEFENCES ", attacks.0.count: [0, 1]"), 2 * 7);
-	assert_int_equal(n_replayed(PARCELS "protocol: pbft", DEFENCES ", protocol: [none, raft, pbft]"), 2 * 3 * 3);
-	assert_int_equal(n_replayed(PARCELS "protocol: pbft\nnetwork: {loss: 0.05}", DEFENCES), 2 * 3);
-	assert_int_equal(n_replayed(PARCELS "protocol: raft\nfaults: [{kind: crash, nodes: leader}]", DEFENCES), 2 * 3);
-	assert_int_equal(n_replayed("workload: dimweight\nprotocol: pbft\nattacks: [{kind: targeted, nodes: [0], "
-								"heard_by: half}, {kind: equivocate, nodes: same}]",
-						 DEFENCES),
-		2 * 3);
+	assert_int_equal(n_replayed(4, PARCELS "protocol: pbft", DEFENCES ", attacks.0.count: [0, 1]"), 4 * 7);
+	assert_int_equal(n_replayed(7, PARCELS "protocol: pbft", DEFENCES ", protocol: [tendermint, pbft]"), 7 * 2 * 3);
+	assert_int_equal(
+		n_replayed(7, PARCELS "protocol: pbft\nfaults: [{kind: loss, probability: 0.05}]", DEFENCES), 7 * 3);
+	assert_int_equal(n_replayed(7, PARCELS "protocol: pbft\nfaults: [{kind: crash, nodes: leader}]", DEFENCES), 7 * 3);
+	const char *lying_leader = SHORT
+		"workload: dimweight\nprotocol: pbft\n"
+		"attacks: [{kind: targeted, nodes: [0], heard_by: half}, {kind: equivocate, nodes: same}]";
+	assert_int_equal(n_replayed(7, lying_leader, DEFENCES), 7 * 3);
 }
 
 TEST(other_traffic_is_simulated)
 {
-	assert_int_equal(n_replayed(PARCELS "protocol: pbft", "network.latency: [5 ms, 6 ms, 7 ms]"), 0);
-	assert_int_equal(n_replayed(PARCELS "protocol: pbft", "protocol.batch: [1, 2, 3]"), 0);
-	assert_int_equal(n_replayed(PARCELS "protocol: bullshark", DEFENCES), 0); /* it does not declare the trait */
+	assert_int_equal(n_replayed(25, PARCELS "protocol: pbft", "network.latency: [5 ms, 6 ms]"), 0);
+	assert_int_equal(n_replayed(25, PARCELS "protocol: pbft", "protocol.batch: [1, 2]"), 0);
+	assert_int_equal(n_replayed(7, PARCELS "protocol: bullshark", DEFENCES), 0); /* it does not declare the trait */
+}
+
+TEST(nothing_is_replayed_if_that_could_cost_time)
+{
+	assert_int_equal(n_replayed(6, PARCELS "protocol: pbft", DEFENCES), 0); /* 24 runs cannot afford a failure */
+	assert_int_equal(n_replayed(13, PARCELS "protocol: none", "aggregator: [mean, median]"), 0);
 }
 
 /* The validators vote on the leader's value, so its attack changes the messages, although the key is the same. */
 TEST(a_replay_that_departs_is_simulated_again)
 {
-	assert_int_equal(n_replayed("workload: {kind: dimweight, validation: tolerance}\n"
-								"protocol: {kind: pbft, batch: 1}\n"
-								"attacks: [{kind: targeted, nodes: [0], threshold: 0}]",
-						 "attacks.0.factor: [1.0001, 9]"),
-		0);
+	const char *votes = SHORT "workload: {kind: dimweight, validation: tolerance}\nprotocol: {kind: pbft, batch: 1}\n"
+							  "attacks: [{kind: targeted, nodes: [0], threshold: 0}]";
+	assert_int_equal(n_replayed(13, votes, "attacks.0.factor: [1.0001, 1.0002]"), 13);
+	assert_int_equal(n_replayed(13, votes, "attacks.0.factor: [1.0001, 9]"), 0);
 }

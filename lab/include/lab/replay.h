@@ -10,7 +10,8 @@ struct tape;
 /* For struct run_request. Both runs must have the same seed and the same traffic_key. */
 struct taping {
 	struct tape *tape;
-	bool replays; /* otherwise the run records */
+	bool replays;       /* otherwise the run records */
+	uint32_t n_replays; /* that will follow a recording: see tape_record */
 	/* The result. If a recording is not complete, the run's results hold but the tape does not. If a replay is not complete,
 	 * the caller must discard its rows and its summary. */
 	bool is_complete;

@@ -22,15 +22,17 @@ struct tape *tape_create(uint64_t bytes_max);
 void tape_destroy(struct tape *tape);
 uint64_t tape_bytes(const struct tape *tape);
 
-/* Call one of these right after world_init. The tape must outlive the world. If the host's `receive` is `protocol_receive`
- * itself, the host does not look at requests, so their arrivals are not recorded. */
-void tape_record(
-	struct world *world, struct tape *tape, void (*protocol_receive)(struct node *, const struct message *));
+/* Call one of these right after world_init. The tape must outlive the world. A recording gives up as soon as it seems that
+ * `n_replays` replays would not save its own cost; 0: it never does. If the host's `receive` is `protocol_receive` itself, the
+ * host does not look at requests, so their arrivals are not recorded. */
+void tape_record(struct world *world, struct tape *tape, uint32_t n_replays,
+	void (*protocol_receive)(struct node *, const struct message *));
 void tape_replay(struct world *world, const struct tape *tape);
 
 /* Calls `work`, and leaves it with a long jump if a replay departs. Does nothing if the replay has departed earlier. */
 void tape_try(struct world *world, void (*work)(void *context), void *context);
-bool tape_has_departed(const struct world *world);
+/* Ends a recording or a replay as a failure, if the run has one. It never jumps. */
+void tape_abandon(struct world *world);
 /* Ends a recording or a replay, after the host's last question. Returns false if the recording has given up, or if the replay
  * has departed. */
 bool tape_end(struct world *world);
