@@ -377,6 +377,17 @@ static int report(const struct job *job, const struct summary *summary, const st
 	return printed ? conclude(summary, job->output, values) : EXIT_USAGE;
 }
 
+static void catch_interrupts(struct sigaction before[N_INTERRUPTS])
+{
+	const struct sigaction action = {.sa_handler = on_interrupt};
+	for (size_t i = 0; i < N_INTERRUPTS; i++) {
+		sigaction(interrupting[i], NULL, &before[i]);
+		if (interrupting[i] != SIGHUP || before[i].sa_handler != SIG_IGN) { /* ignored under nohup */
+			sigaction(interrupting[i], &action, NULL);
+		}
+	}
+}
+
 /* Executes the remaining runs. Takes ownership of the journal. */
 static int sweep(const struct option_values *values, const struct job *job, struct journal *journal,
 	const struct run_all_crashed *dead, unsigned n_threads)
@@ -403,13 +414,8 @@ static int sweep(const struct option_values *values, const struct job *job, stru
 		.context = &watcher,
 	};
 	char why[512];
-	struct sigaction before[N_INTERRUPTS], action = {.sa_handler = on_interrupt};
-	for (size_t i = 0; i < N_INTERRUPTS; i++) {
-		sigaction(interrupting[i], NULL, &before[i]);
-		if (interrupting[i] != SIGHUP || before[i].sa_handler != SIG_IGN) { /* ignored under nohup */
-			sigaction(interrupting[i], &action, NULL);
-		}
-	}
+	struct sigaction before[N_INTERRUPTS];
+	catch_interrupts(before);
 	enum run_all_outcome outcome = RUN_ALL_FAILED;
 	struct earlier earlier = {summary, job->until};
 	if (journal_visit(journal, read_back, &earlier, &error)) {
