@@ -32,7 +32,7 @@ CHANGES = {
     "raft": {9: "a restart forgets the vote", 10: "a priority overrides the check of logs",
              11: "old terms are committed by counting", 12: "the leader answers reads locally",
              15: "a leader that returns uses its own last entry as the no-op",
-             18: "a candidate does not count servers that were silent for 16 entries while it led",
+             18: "a candidate does not count servers that were silent for 24 entries while it led",
              0: "nothing has changed"}}
 DIFF = Path(__file__).resolve().with_name("unsafe.diff")
 SCHEDULES = DIFF.with_name("unsafe")
