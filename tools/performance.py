@@ -111,7 +111,8 @@ def replays() -> None:
         file.write(tutorial)
         file.flush()
         for study in (file.name, "consensus", "three-attacks", "five-defences"):
-            replayed, full = (run(study, *more, repeat=3)[0] for more in ([], ["--set", "stop.memory=10GiB"]))
+            replayed = run(study, repeat=3)[0]
+            full = run(study, "--set", "stop.memory=10GiB", repeat=3)[0]
             print(f"{'tutorial' if study == file.name else study}: {replayed:.3g} s, {full:.3g} s in full")
 
 

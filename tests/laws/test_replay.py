@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """A sweep has the same bytes with and without the replay, and for any number of threads, shards and MPI processes.
 
-Usage: test_replay.py [N [FIRST]]. $SYNOD is the program. The expected file comes from `--verbose`, which simulates every run
-in full. Many of the drawn settings let values change the traffic, so that replays depart at all stages of a run.
-studies/replay shows that such sweeps really are replayed.
+Usage: test_replay.py [N [FIRST]]. $SYNOD is the program. The expected file comes from `--verbose`, which simulates
+every run in full. Many of the drawn settings let values change the traffic, so that replays depart at all stages of a
+run. studies/replay shows that such sweeps really are replayed.
 """
 import json
 import math
