@@ -28,6 +28,6 @@ static inline const struct node_groups *split_groups(const void *settings)
 	{ \
 		return needs_; \
 	} \
-	_Static_assert(1, "takes the semicolon")
+	static_assert(1, "takes the semicolon")
 
 #endif

@@ -17,7 +17,7 @@ struct guard {
 };
 
 static bool is_enabled;
-static _Thread_local struct guard *innermost;
+static thread_local struct guard *innermost;
 
 /* A handler of `exit` must not jump back. It can only keep a search from ending in silence, perhaps with status 0. */
 static void tell_exit(void)

@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "base/system.h"
 
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -36,7 +37,7 @@ struct arena_block {
 
 static_assert(sizeof(struct arena_block) <= ARENA_HEAD, "the head fits before the first piece");
 
-_Noreturn static void arena_out_of_memory(const struct arena *arena, size_t size)
+[[noreturn]] static void arena_out_of_memory(const struct arena *arena, size_t size)
 {
 	char asked[100];
 	snprintf(asked, sizeof(asked), "the system refused another %zu bytes to a run that already uses %zu bytes", size,
@@ -85,7 +86,7 @@ static void *block_piece(struct arena_block *block, char *counted, size_t size)
 
 /* Blocks that this thread's arenas have returned, the latest first. They are cleared when they are reused,
  * which spares the blocks of the last run. */
-static _Thread_local struct kept {
+static thread_local struct kept {
 	struct arena_block *first;
 	size_t bytes;
 } kept;
@@ -254,7 +255,7 @@ void *arena_grow(struct arena *arena, void *old, size_t element_size, size_t n_u
 		n = n > SIZE_MAX / 2 ? n_wanted : n * 2;
 	}
 	size_t size;
-	if (__builtin_mul_overflow(n, element_size, &size)) {
+	if (ckd_mul(&size, n, element_size)) {
 		arena_out_of_memory(arena, SIZE_MAX);
 	}
 	void *grown = arena_alloc(arena, size);

@@ -21,7 +21,7 @@ pid_t child_fork(void)
 	return system_fork();
 }
 
-static _Noreturn void become(const struct child_program *program)
+[[noreturn]] static void become(const struct child_program *program)
 {
 	sigset_t blocked;
 	setpgid(0, 0);

@@ -21,7 +21,7 @@ static char folders[FOLDERS_MAX][TEMPORARY_PATH];
 static atomic_int used[FOLDERS_MAX]; /* 0: free, 1: being filled in, 2: a folder or file */
 static atomic_bool ending;
 static atomic_int n_starting; /* processes that are not yet in the table */
-static _Thread_local sigset_t mask;
+static thread_local sigset_t mask;
 static atomic_flag prepared = ATOMIC_FLAG_INIT;
 static pid_t owner; /* a child that has not yet started its program inherits the handlers, but removes nothing */
 

@@ -332,7 +332,7 @@ INLINED void look_ahead(const struct PRODUCT *product, struct part *part, size_t
 static void add_product(const struct PRODUCT *product)
 {
 	struct part part;
-	_Alignas(VECTOR_BYTES) scalar room[PART_TERMS * PACKED_STEP];
+	alignas(VECTOR_BYTES) scalar room[PART_TERMS * PACKED_STEP];
 	const bool has_tiles = product->n_rows >= TILE_ROWS;
 	assert(product->n_terms > 0 || (!product->replaces && product->divisor == 0));
 	if (product->n_columns < LANES) {

@@ -2,6 +2,7 @@
 
 #include "base/cleanup.h"
 
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,7 +11,7 @@
 #define GROW_SLOWLY ((size_t)1 << 20)
 
 /* `exit` would run handlers while other threads' runs continue, and the output that they have written must stay. */
-_Noreturn void out_of_memory(const char *asked)
+[[noreturn]] void out_of_memory(const char *asked)
 {
 	fprintf(stderr, "synod: out of memory%s%s\n", asked == NULL ? "" : ": ", asked == NULL ? "" : asked);
 	cleanup_now();
@@ -38,7 +39,7 @@ void *memory_grow_more(void *old, size_t size, size_t n, size_t *capacity)
 	while (wanted < n || wanted == *capacity) {
 		wanted += wanted > GROW_SLOWLY / size ? wanted / 4 : wanted;
 	}
-	if (__builtin_mul_overflow(wanted, size, &bytes)) {
+	if (ckd_mul(&bytes, wanted, size)) {
 		out_of_memory("more than can be addressed");
 	}
 	char *memory = memory_resize(old, bytes);

@@ -21,7 +21,7 @@ void notice_relay(const char *name, const char *line)
 	fprintf(stderr, "%s: %s", name, line);
 }
 
-_Noreturn void notice_abort(const char *why)
+[[noreturn]] void notice_abort(const char *why)
 {
 	fprintf(stderr, "synod: %s\n", why);
 	abort_guards_remove();

@@ -219,7 +219,7 @@ static sim_time attacks_end_ns(const struct plugin_list *attacks)
 
 struct program *program_of_run(struct lab *lab)
 {
-	static _Thread_local int64_t n_questions; /* a thread has one run at a time */
+	static thread_local int64_t n_questions; /* a thread has one run at a time */
 	const struct program_host host = {lab, failed, answered, kept.used ? find : NULL, remark, &n_questions, lab->seed,
 		attacks_end_ns(&lab->scenario->attacks)};
 	n_questions = 0;

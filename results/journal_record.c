@@ -5,6 +5,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -52,22 +53,22 @@ static bool lay_out(
 	for (int i = 0; i < TABLES_MAX; i++) {
 		const struct record_table *table = &head->tables[i];
 		uint64_t n_columns = schemas[i].n_columns, cells_bytes;
-		if (__builtin_mul_overflow(table->n_rows, n_columns * 8, &cells_bytes)) {
+		if (ckd_mul(&cells_bytes, table->n_rows, n_columns * 8)) {
 			return false;
 		}
 		if (n_columns == 0 && (table->n_rows || table->text_bytes)) {
 			return false;
 		}
 		layout->cells[i] = layout->bytes;
-		if (__builtin_add_overflow(layout->bytes, cells_bytes, &layout->bytes)) {
+		if (ckd_add(&layout->bytes, layout->bytes, cells_bytes)) {
 			return false;
 		}
 		layout->text[i] = layout->bytes;
-		if (__builtin_add_overflow(layout->bytes, table->text_bytes, &layout->bytes)) {
+		if (ckd_add(&layout->bytes, layout->bytes, table->text_bytes)) {
 			return false;
 		}
 		/* Aligns each table to 8 bytes, since its cells are read in place. */
-		if (__builtin_add_overflow(layout->bytes, -layout->bytes % 8, &layout->bytes)) {
+		if (ckd_add(&layout->bytes, layout->bytes, -layout->bytes % 8)) {
 			return false;
 		}
 	}

@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-_Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "cells go to disk as they are in memory");
-_Static_assert(sizeof(double) == 8, "a cell holds the bits of a double");
+static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "cells go to disk as they are in memory");
+static_assert(sizeof(double) == 8, "a cell holds the bits of a double");
 
 const char *const column_sorts[SORT_N] = {
 	[SORT_NONE] = "",

@@ -40,7 +40,7 @@ static void send_mark(struct sender *sender)
 	sender->open = (struct event_mark){.first_event = sender->n_events};
 }
 
-static _Noreturn void leave(struct sender *sender, int status)
+[[noreturn]] static void leave(struct sender *sender, int status)
 {
 	fflush(sender->repetition->pipe);
 	cleanup_now();
@@ -214,7 +214,7 @@ static int status_after_difference(const struct repetition *repetition, const ch
 	return EXIT_LACKING;
 }
 
-static _Noreturn void repeat(const struct repetition *repetition, uint64_t event_i)
+[[noreturn]] static void repeat(const struct repetition *repetition, uint64_t event_i)
 {
 	struct sender sender = {repetition, event_i, .words = {.time_s = NAN, .item = NAN}};
 	const char *path = enter_folder(repetition);

@@ -100,7 +100,7 @@ bool modules_keep_state(void)
 
 uint64_t modules_changed(void)
 {
-	_Static_assert(MODULES_MAX <= 64, "each module needs a bit");
+	static_assert(MODULES_MAX <= 64, "each module needs a bit");
 	uint64_t changed = 0;
 	for (size_t i = 0; i < n_watched; i++) {
 		changed |= (uint64_t)has_changed(&watched[i]) << i;

@@ -140,8 +140,8 @@ struct gasper_common {
 struct gasper {
 	struct nakamoto chain; /* must be the first member */
 	/* The members that each vote needs, in one cache line. */
-	_Alignas(64) sim_time ahead_ns; /* offset added to the node's clock */
-	uint64_t epoch;                 /* the epoch of the following duties */
+	alignas(64) sim_time ahead_ns; /* offset added to the node's clock */
+	uint64_t epoch;                /* the epoch of the following duties */
 	/* The received votes: see votes.c. */
 	uint64_t voted_epoch, *voted[2];
 	uint32_t n_irregular;

@@ -12,7 +12,7 @@ enum {
 
 struct glue_bytes {
 	size_t size;
-	_Alignas(16) char bytes[];
+	alignas(16) char bytes[];
 };
 
 struct glue_file {

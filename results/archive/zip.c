@@ -77,7 +77,7 @@ bool zip_name_is_safe(const char *name)
 	X(archive_entry_perm)
 
 struct library {
-#define MEMBER(name) __typeof__(name) *name;
+#define MEMBER(name) typeof(name) *name;
 	FUNCTIONS(MEMBER)
 };
 

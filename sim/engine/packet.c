@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "base/poison.h"
 
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <xxhash.h>
@@ -22,7 +23,7 @@ static inline struct message *message_make(
 	static_assert(sizeof(struct packet) == 64, "a packet fills one cache line");
 	const uint32_t signature_bytes = node->world->settings.own_signature_bytes;
 	const bool is_signed = kind - MESSAGE_PROTOCOL < MESSAGE_WORKER - MESSAGE_PROTOCOL || kind == MESSAGE_HINT;
-	if (is_signed && __builtin_add_overflow(size_bytes, signature_bytes, &size_bytes)) {
+	if (is_signed && ckd_add(&size_bytes, size_bytes, signature_bytes)) {
 		size_bytes = UINT32_MAX;
 	}
 	struct packet *packet = packet_take(node->world);

@@ -23,7 +23,7 @@ struct drawing {
 };
 
 static const struct drawing drawing_units = {random_unit_at, random_units_from};
-static const struct drawing drawing_normals __attribute__((unused)) = {random_normal_at, random_normals_from};
+[[maybe_unused]] static const struct drawing drawing_normals = {random_normal_at, random_normals_from};
 
 /* Draws the numbers of one piece of the receivers i, i + 1, ... of n, and returns its size. `to` lists the
  * receivers; NULL: 0 .. n - 1. Receivers with close numbers are drawn as a vector over their range, since the

@@ -18,9 +18,9 @@
 
 /* For an abscissa j of 53 bits and a sign. */
 struct ziggurat_layer {
-	_Alignas(32) double inside; /* 2^53 x[i+1] / x[i], a whole number: an abscissa below it lies under the curve */
-	double scale;               /* x[i] / 2^53 */
-	double bottom;              /* f(x[i]), and 0 for the base strip; the next row's is the top */
+	alignas(32) double inside; /* 2^53 x[i+1] / x[i], a whole number: an abscissa below it lies under the curve */
+	double scale;              /* x[i] / 2^53 */
+	double bottom;             /* f(x[i]), and 0 for the base strip; the next row's is the top */
 };
 
 static const struct ziggurat_layer ziggurat_layers[ZIGGURAT_LAYERS + 1] = {

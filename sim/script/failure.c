@@ -3,8 +3,8 @@
 
 #include <stddef.h>
 
-static _Thread_local struct script_listener listener;
-static _Thread_local struct script_trial *trial;
+static thread_local struct script_listener listener;
+static thread_local struct script_trial *trial;
 
 struct script_listener script_report_to(struct script_listener next)
 {
@@ -32,7 +32,7 @@ void script_fail(const char *why)
 	}
 }
 
-static _Thread_local const struct script_reader *reader;
+static thread_local const struct script_reader *reader;
 
 void script_report_libraries(const struct script_reader *next)
 {

@@ -16,7 +16,7 @@
 
 enum answer { UNKNOWN, UNWANTED, WANTED };
 
-static _Thread_local struct script_line_watch *watching;
+static thread_local struct script_line_watch *watching;
 
 void script_watch_lines(struct script_line_watch *watch)
 {
@@ -75,7 +75,7 @@ int script_follow(lua_State *lua, const uint32_t *instruction)
 /* --- The lines with code. Lua tells them only for functions that exist as values, so they are read from the output of lua_dump,
  * whose format is the same in all releases of Lua 5.4. --- */
 
-_Static_assert(LUA_VERSION_NUM == 504, "the format of compiled code is that of Lua 5.4");
+static_assert(LUA_VERSION_NUM == 504, "the format of compiled code is that of Lua 5.4");
 #define HEADER_BYTES (16 + sizeof(lua_Integer) + sizeof(lua_Number))
 #define ABSOLUTE_LINE 0x80 /* in place of the difference to the previous instruction's line */
 #define LINES_MAX (FILE_BYTES_MAX + 2)

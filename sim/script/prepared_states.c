@@ -24,8 +24,8 @@ struct prepared_copy {
 	char image[];
 };
 
-static _Thread_local struct script *waiting[IMAGES_MAX];
-static _Thread_local int n_waiting, n_images; /* the second: also those in use */
+static thread_local struct script *waiting[IMAGES_MAX];
+static thread_local int n_waiting, n_images; /* the second: also those in use */
 static pthread_key_t at_end;
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 

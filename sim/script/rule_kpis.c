@@ -6,7 +6,7 @@
 #include <assert.h>
 #include <math.h>
 
-static _Thread_local struct {
+static thread_local struct {
 	const struct own_kpis *kpis;
 	struct kpi_samples *samples;
 } collecting;

@@ -14,9 +14,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-static _Thread_local struct script *volatile running;
-static _Thread_local struct system_timer *timer;
-static _Thread_local bool has_timer;
+static thread_local struct script *volatile running;
+static thread_local struct system_timer *timer;
+static thread_local bool has_timer;
 static pthread_key_t at_end;
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 

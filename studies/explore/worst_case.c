@@ -132,7 +132,7 @@ static double first_value(struct search *search, const char *attacks, size_t kpi
 	return run_once(&round, attacks, 0, kpi).value;
 }
 
-static _Thread_local const char *running; /* for the crash handler */
+static thread_local const char *running; /* for the crash handler */
 
 const char *worst_case_running(void)
 {

@@ -18,7 +18,7 @@
 /* Data for the signal handler, which receives no arguments. */
 static void (*watcher)(uint64_t run, const char *reason);
 static volatile sig_atomic_t dying;
-static _Thread_local volatile uint64_t current_run = NO_RUN;
+static thread_local volatile uint64_t current_run = NO_RUN;
 
 static const struct {
 	int number;

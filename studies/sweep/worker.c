@@ -25,7 +25,7 @@ struct worker {
 };
 
 /* The dispatcher is gone. */
-_Noreturn static void exit_worker(void)
+[[noreturn]] static void exit_worker(void)
 {
 	cleanup_now();
 	_exit(1); /* runs are under way in other threads */

@@ -50,11 +50,13 @@ void sweep_write(const char *path, const struct sweep *sweep);
 
 /* Draws figures as the request says; checks the exit status, and that each part stands in the error. */
 #define expect_figures(request, status, ...) \
-	expect_parts(figures_error(request, status), (const char *const[]){"", ##__VA_ARGS__, NULL})
+	expect_parts(figures_error(request, status), (const char *const[]){"" __VA_OPT__(, ) __VA_ARGS__, NULL})
 char *figures_error(const struct figures_request *request, int status);
 #define FIGURES(path_, directory_, ...) \
-	(&(struct figures_request){ \
-		.path = path_, .directory = directory_, .formats = FIGURE_SVG, .gnuplot_data = STYLE_FOLDER, ##__VA_ARGS__})
+	(&(struct figures_request){.path = path_, \
+		.directory = directory_, \
+		.formats = FIGURE_SVG, \
+		.gnuplot_data = STYLE_FOLDER __VA_OPT__(, ) __VA_ARGS__})
 
 /* What `synod stats` prints, or the error if it refuses; the caller frees it. `path` NULL: the request has a sheet, or
  * several paths. */

@@ -60,7 +60,7 @@ static bool campaign(struct attack_copy *copy, struct message *call, uint64_t af
 }
 
 #define COUNTED(name, hand, ...) \
-	static void name(struct attack_copy *copy, ##__VA_ARGS__) \
+	static void name(struct attack_copy *copy __VA_OPT__(, ) __VA_ARGS__) \
 	{ \
 		count(copy, hand); \
 	}

@@ -16,7 +16,7 @@
 
 static bool (*target)(char *input, size_t n_bytes);
 static char *folder;
-static _Thread_local bool is_parsing;
+static thread_local bool is_parsing;
 
 static const char *confined(const char *path)
 {

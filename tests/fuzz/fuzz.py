@@ -76,8 +76,8 @@ def seeds_of(target: str, work: Path) -> list[bytes]:
 
 def coverage(program: Path, target: str, counts: Path) -> str:
     merged = program.parent / target / "coverage.profdata"
-    subprocess.check_call(["llvm-profdata", "merge", "-o", merged, counts])
-    report = json.loads(subprocess.check_output(["llvm-cov", "export", "-summary-only", "-instr-profile", merged,
+    subprocess.check_call(["llvm-profdata-22", "merge", "-o", merged, counts])
+    report = json.loads(subprocess.check_output(["llvm-cov-22", "export", "-summary-only", "-instr-profile", merged,
                                                  program]))
     files = [file["summary"]["lines"] for file in report["data"][0]["files"]
              if re.search(rf"/({PARSERS[target]})\.c$", file["filename"])]

@@ -87,7 +87,7 @@ static void add_ends(struct extremes *out, const struct param *param)
 		} else if (info->storage == STORED_PAIR) {
 			add(out, "[%s, %s]", end, end);
 		} else {
-			_Static_assert(FRAME_VALIDATORS == 7, "the second list has a value for each validator");
+			static_assert(FRAME_VALIDATORS == 7, "the second list has a value for each validator");
 			add(out, "[%s]", end);
 			add(out, "[%s, %s, %s, %s, %s, %s, %s]", end, end, end, end, end, end, end);
 		}

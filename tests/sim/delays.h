@@ -8,7 +8,6 @@
 #include "sim/real.h"
 
 #include <math.h>
-#include <stdalign.h>
 #include <stdlib.h>
 #include <string.h>
 

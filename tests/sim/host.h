@@ -43,7 +43,7 @@ struct host {
 /* A model of delays with its settings, as a scenario would fill them in. */
 struct host_latency {
 	const struct latency_model *model;
-	_Alignas(16) char settings[64];
+	alignas(16) char settings[64];
 };
 
 /* NULL for names that the model does not have. */

@@ -20,6 +20,6 @@
 	{ \
 		test_add_preparation(__BASE_FILE__, fill_##registry_); \
 	} \
-	_Static_assert(1, "takes the semicolon")
+	static_assert(1, "takes the semicolon")
 
 #endif

@@ -36,7 +36,7 @@
 	{ \
 		test_add(__BASE_FILE__, __LINE__, &(struct CMUnitTest){#name, name, setup, teardown, NULL}); \
 	} \
-	static void name(__attribute__((unused)) void **state)
+	static void name([[maybe_unused]] void **state)
 
 #define ALL_TESTS_WITH(setup_, teardown_) \
 	__attribute__((constructor)) static void add_setup_and_teardown(void) \
@@ -44,7 +44,7 @@
 		test_file(__BASE_FILE__)->setup = setup_; \
 		test_file(__BASE_FILE__)->teardown = teardown_; \
 	} \
-	_Static_assert(1, "takes the semicolon")
+	static_assert(1, "takes the semicolon")
 
 /* Begins a function that takes the place of main() for this file, and may call tests_run. `argv` has the program's path and
  * the arguments after the file's name. */

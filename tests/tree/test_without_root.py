@@ -9,7 +9,7 @@ from pathlib import Path
 CONDA = """#!/bin/sh
 echo "$@" >>installed
 mkdir -p "$4/bin"
-echo 'mkdir -p build; echo "$LDFLAGS" >build/build.ninja' >"$4/bin/meson"
+echo 'mkdir -p build; echo "$LDFLAGS" >build/build.ninja; echo "$CC" >compiler' >"$4/bin/meson"
 echo : >"$4/bin/ninja"
 chmod +x "$4"/bin/*
 """
@@ -42,7 +42,7 @@ with tempfile.TemporaryDirectory() as folder:
         done = build()
         assert done.returncode == 0, done
     [installed] = (top / "installed").read_text().splitlines()
-    assert f"--prefix {top}/build-conda --override-channels --channel conda-forge gcc " in installed
+    assert f"--prefix {top}/build-conda --override-channels --channel conda-forge gcc=16 " in installed
     assert "#" not in installed
     assert f"-rpath,{top}/build-conda/lib" in (top / "build/build.ninja").read_text()
 
@@ -51,9 +51,17 @@ with tempfile.TemporaryDirectory() as folder:
     build()
     assert (top / "installed").read_text().endswith(" another\n")
 
-    shutil.rmtree(top / "build-conda")
-    for name in ["cc", "meson", "ninja", "pkg-config"]:  # the system lacks only HDF5
-        (top / "bin" / name).write_text('#!/bin/sh\ncase "$*" in *hdf5*) exit 1 ;; esac\n')
-        (top / "bin" / name).chmod(0o755)
-    assert build().returncode == 0 and (top / "build-conda").exists()
+    for gcc, missing, others, chosen in [("16.2.0", "hdf5", [], "gcc"), ("16.2.0", "nothing", [], "cc"),
+                                         ("9", "nothing", [], "gcc"), ("15", "nothing", [], "gcc"),
+                                         ("14", "nothing", ["clang-22"], "clang-22")]:
+        for name in ["build-conda", "build"]:
+            shutil.rmtree(top / name, ignore_errors=True)
+        scripts = {"cc": f"echo {gcc}", "meson": 'mkdir -p build; echo "${CC:-cc}" >compiler', "ninja": "",
+                   "pkg-config": f'case "$*" in *{missing}*) exit 1 ;; esac', **dict.fromkeys(others, "")}
+        for name, script in scripts.items():
+            (top / "bin" / name).write_text(f"#!/bin/sh\n{script}\n")
+            (top / "bin" / name).chmod(0o755)
+        assert build().returncode == 0
+        assert (top / "compiler").read_text().strip() == chosen, (gcc, missing)
+        assert (top / "build-conda").exists() == (chosen == "gcc")
 print("[  PASSED  ] 1 test(s).")

@@ -23,7 +23,7 @@ static inline void scope_end(void *arena)
 /* The file's `struct fixture`, filled in by its fixture_make. */
 #define FIXTURE(name, ...) \
 	SCOPED(fixture, name); \
-	fixture_make(&name, ##__VA_ARGS__)
+	fixture_make(&name __VA_OPT__(, ) __VA_ARGS__)
 
 /* Both finite and no further apart than the tolerance, itself included. */
 #define assert_near(actual_, expected_, tolerance_) near_check((actual_), (expected_), (tolerance_), __FILE__, __LINE__)

@@ -11,18 +11,18 @@
 
 /* The functions in use, with the types of the header at build time. */
 struct xgboost {
-	__typeof__(&XGBoostVersion) version;
-	__typeof__(&XGBGetLastError) last_error;
-	__typeof__(&XGBSetGlobalConfig) set_global_config;
-	__typeof__(&XGDMatrixCreateFromMat_omp) matrix_create;
-	__typeof__(&XGDMatrixSetFloatInfo) matrix_set_floats;
-	__typeof__(&XGDMatrixFree) matrix_free;
-	__typeof__(&XGBoosterCreate) booster_create;
-	__typeof__(&XGBoosterFree) booster_free;
-	__typeof__(&XGBoosterSetParam) set_param;
-	__typeof__(&XGBoosterUpdateOneIter) update;
-	__typeof__(&XGBoosterSaveModelToBuffer) save;
-	__typeof__(&XGBoosterPredict) predict;
+	typeof(&XGBoostVersion) version;
+	typeof(&XGBGetLastError) last_error;
+	typeof(&XGBSetGlobalConfig) set_global_config;
+	typeof(&XGDMatrixCreateFromMat_omp) matrix_create;
+	typeof(&XGDMatrixSetFloatInfo) matrix_set_floats;
+	typeof(&XGDMatrixFree) matrix_free;
+	typeof(&XGBoosterCreate) booster_create;
+	typeof(&XGBoosterFree) booster_free;
+	typeof(&XGBoosterSetParam) set_param;
+	typeof(&XGBoosterUpdateOneIter) update;
+	typeof(&XGBoosterSaveModelToBuffer) save;
+	typeof(&XGBoosterPredict) predict;
 };
 
 /* Loads the library. False, with a sentence that says what to install: it is missing. */

@@ -10,6 +10,6 @@ void notice_note(const char *format, ...) __attribute__((format(printf, 1, 2)));
 void notice_relay(const char *name, const char *line);
 
 /* Reports a programming error, and aborts. */
-_Noreturn void notice_abort(const char *why);
+[[noreturn]] void notice_abort(const char *why);
 
 #endif

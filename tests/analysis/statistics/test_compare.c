@@ -6,7 +6,7 @@
 
 #define expect(path, wanted, request, ...) expect_text(compared(path, request, wanted), __VA_ARGS__)
 #define REQUEST(...) ((struct compare_request){__VA_ARGS__})
-#define BY(kpi_, key, ...) REQUEST(.kpi = kpi_, .by = {key}, .n_by = 1, ##__VA_ARGS__)
+#define BY(kpi_, key, ...) REQUEST(.kpi = kpi_, .by = {key}, .n_by = 1 __VA_OPT__(, ) __VA_ARGS__)
 
 TEST_WITH(test_tables, folder_setup, folder_teardown)
 {
@@ -528,7 +528,7 @@ static const char *const cells[] = {"a", "x", "1", "a", "y", "2", "a", "z", "4",
 	"7", "b", "z", "9", "b", "w", "nan", "c", "x", "2", "c", "y", "4", "c", "z", "5", "c", "w", "4"};
 static const struct sheet sheet = {12, 3, names, cells};
 
-#define OF_SHEET(key, ...) BY("seconds", key, .sheet = &sheet, ##__VA_ARGS__)
+#define OF_SHEET(key, ...) BY("seconds", key, .sheet = &sheet __VA_OPT__(, ) __VA_ARGS__)
 
 TEST(test_sheet)
 {

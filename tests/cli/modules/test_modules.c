@@ -3,7 +3,8 @@
 
 #include "base/poison.h"
 
-#define CC "cc -O1 -shared -fPIC $(pkg-config --cflags synod) "
+/* Users compile modules with whichever compiler they have, so the installed headers and sources stay valid C11. */
+#define CC "cc -std=gnu11 -O1 -shared -fPIC $(pkg-config --cflags synod) "
 
 static const char small[] = "validators: 4\nprotocol: my-streamlet\nworkload: my-ledger\nstop: {items: 20}\n"
 							"network: {latency: 10 ms}\nsweep: {workload.conflict: [0, 1]}\n";

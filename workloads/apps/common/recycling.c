@@ -7,7 +7,7 @@
 #include <string.h>
 
 struct recycled_block {
-	_Alignas(16) struct recycled_block *next;
+	alignas(16) struct recycled_block *next;
 	transaction_id until; /* it waits for the commands below this number; TRANSACTION_NONE: not known yet */
 	bool waits;
 };
