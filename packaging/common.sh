@@ -3,7 +3,7 @@
 # They start in the root of the repository. A processor is named x86_64 or aarch64.
 
 cache=${SYNOD_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/synod}
-tools=$cache/tools
+tools=$cache/tools-gcc-16
 dist=$PWD/build/dist
 version=$(sed -n "s/^  version: '\(.*\)',/\1/p" meson.build)
 suite=bookworm # Debian 12, whose libraries also make the reference results
@@ -78,7 +78,7 @@ from_conda() {
 # These compilers link against glibc 2.28.
 need_conda_tools() {
 	once "$tools" from_conda python=3.12 auditwheel patchelf meson-python python-build wheel pip actionlint \
-		gxx_impl_linux-64=14.3 gxx_impl_linux-aarch64=14.3 sysroot_linux-64=2.28 sysroot_linux-aarch64=2.28
+		gxx_impl_linux-64=16 gxx_impl_linux-aarch64=15 sysroot_linux-64=2.28 sysroot_linux-aarch64=2.28
 }
 
 # The words that start a program for PROCESSOR with glibc 2.28 under qemu, or none on a machine with that processor.
@@ -99,11 +99,11 @@ meson_list() {
 	echo "$1" | sed "s/[^ ][^ ]*/'&',/g; s/.*/[&]/"
 }
 
-# cross_file PROCESSOR TOOL-PREFIX ROOT COMPILER-FLAGS EMULATOR: tells Meson to take the libraries in ROOT.
+# cross_file PROCESSOR TOOL-PREFIX ROOT COMPILER-AND-FLAGS EMULATOR: tells Meson to take the libraries in ROOT.
 cross_file() {
 	cat <<-END
 		[binaries]
-		c = $(meson_list "$(command -v ccache || true) $2gcc $4")
+		c = $(meson_list "$(command -v ccache || true) $4")
 		ar = '$2ar'
 		nm = '$2nm'
 		objcopy = '$2objcopy'
