@@ -233,7 +233,7 @@ static bool is_value(const struct column *column, union cell cell, const char *v
 	if (column->type == COLUMN_STRING) {
 		return text_reads(value, cell.string);
 	}
-	if (column->type == COLUMN_REAL && cell.real != cell.real) {
+	if (column->type == COLUMN_REAL && isnan(cell.real)) {
 		return strcmp(value, "NaN") == 0;
 	}
 	return value_reads(value, column->unit, column->type == COLUMN_INT ? (double)cell.integer : cell.real);
