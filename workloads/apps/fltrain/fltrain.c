@@ -440,7 +440,8 @@ static const struct param params[] = {
 				"`quorum_share` of the validators if that is set. Otherwise auto waits for all nodes that keep up, but "
 				"only for a short grace period once it has n - floor((n-1)/3) gradients. This period is longer "
 				"if `compute` makes some nodes much slower, and also needs "
-				"enough stake if the aggregator, scorer or reward rule weights by stake"},
+				"enough stake if the aggregator, scorer or reward rule weights by stake. "
+				"With a `committee`, auto needs fewer gradients, because the members do not train"},
 	{PARAM(REAL, "quorum_share", struct fltrain, share.stated), .flags = PARAM_NONE, RANGE(0.01, 1), .fallback = "none",
 		.when = "quorum = auto", .facts = "has a quorum share",
 		.help = "the quorum as a fraction of the validators, or of the cohort of sampled clients, such as 0.8. The "
