@@ -268,7 +268,7 @@ static struct interval card_search(
 	double most = card_maximum(log), steps[STEPS + 2] = {0}, best = likelihood_at(&it, 0), at_none = best;
 	size_t at = 0;
 	for (size_t i = 1; i <= STEPS && most > 0; i++) {
-		steps[i] = most * pow(2, (double)i - STEPS);
+		steps[i] = ldexp(most, (int)i - STEPS);
 		double likely = likelihood_at(&it, steps[i]);
 		if (likely > best) {
 			best = likely;
