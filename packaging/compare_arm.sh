@@ -39,7 +39,7 @@ same_file() {
 }
 
 same_text() {
-	on_both "$@" && test -s x86_64/said.txt && sed -i '/^searched /s/ in .* a second//' ./*/said.txt && diff ./*/said.txt
+	on_both "$@" && test -s x86_64/said.txt && sed -i '/^searched /s/ in .* per second//' ./*/said.txt && diff ./*/said.txt
 }
 
 verify_each_other() {
