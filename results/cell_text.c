@@ -3,13 +3,14 @@
 #include "base/text.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <string.h>
 
 void cell_print(FILE *out, const struct column *column, union cell cell, int digits)
 {
 	switch (column->type) {
 	case COLUMN_REAL:
-		if (cell.real != cell.real) {
+		if (isnan(cell.real)) {
 			fputs("NaN", out); /* printf would print nan or -nan */
 		} else {
 			fprintf(out, "%.*g", digits, cell.real);
