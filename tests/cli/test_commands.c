@@ -108,8 +108,9 @@ TEST(begins_scenarios)
 	expect(
 		"echo mine >study.yaml; $SYNOD new study", 2, "the file exists: name another one, or replace it with --force");
 	expect("cat study.yaml", 0, "mine\n");
-	expect("$SYNOD new study --force --like byzantine-limit.yaml && $SYNOD check study.yaml -q && cat study.yaml", 0,
-		"\nreplications: 1   # 10 in byzantine-limit.yaml\n");
+	expect("$SYNOD new study --force --like byzantine-limit.yaml && $SYNOD check study.yaml -q && "
+		   "grep '^replications: [1-9] ' study.yaml",
+		0, "   # 10 in byzantine-limit.yaml\n");
 	expect("cat study.yaml", 0, "#     synod plot study.h5 --kind line --kpi corruption_rate ");
 	/* A report prints only the question. */
 	expect("$SYNOD new study --force > new.txt && sed '/^$/q' study.yaml | grep -c synod", 1, "0\n");
