@@ -2,6 +2,7 @@
 #include "on_nodes.h"
 #include "attacks/client_ranks.h"
 #include "call_craft.h"
+#include "base/for_python.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -296,7 +297,8 @@ bool attack_rows(const struct plugin_value *value, const struct craft_view *view
 		return false;
 	}
 	if (attack->uses_defence && view->defence == NULL) {
-		snprintf(error, 256, "attack %s needs an aggregator to attack: name it with --against", attack->plugin.name);
+		snprintf(error, 256, FOR_CALLER("attack %s needs an aggregator to attack: name it with [[--against]]"),
+			attack->plugin.name);
 		return false;
 	}
 	if (attack->identities != NULL) {

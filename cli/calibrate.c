@@ -4,6 +4,7 @@
 #include "csv_argument.h"
 
 #include "analysis/calibrate.h"
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "scenarios/scenario.h"
 
@@ -79,7 +80,7 @@ static bool check_options(const struct option_values *values, const char *argume
 		if (values[option].n > 0 && has_rows != (option < CALIBRATE_MATRIX)) {
 			complain(has_rows ? "%s is for a log of messages, and cannot be combined with --to"
 							  : "%s needs a scenario and measured rows: synod calibrate SCENARIO --to ROWS.csv",
-				options[option].name);
+				OPTION_FOR_CALLER(options[option].name));
 			return false;
 		}
 	}

@@ -6,7 +6,9 @@
 
 #include "analysis/measured_curves.h"
 #include "base/clock.h"
+#include "base/for_python.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/param_kind.h"
 #include "base/text.h"
 #include "base/text_wrap.h"
@@ -43,14 +45,14 @@ static void show_progress(void *context, const char *stage, uint64_t n_runs)
 	}
 	job->shown_s = now_s;
 	job->has_shown = is_terminal;
-	dprintf(STDERR_FILENO, is_terminal ? "\r%s: %llu runs so far\033[K" : "synod: %s: %llu runs so far\n", stage,
-		(unsigned long long)n_runs);
+	dprintf(STDERR_FILENO, "%s%s: %llu runs so far%s", is_terminal ? "\r" : notice_label(NOTICE_REMARK), stage,
+		(unsigned long long)n_runs, is_terminal ? "\033[K" : "\n");
 }
 
 static void run_died(uint64_t run, const char *reason)
 {
 	char text[400];
-	const int n = snprintf(text, sizeof(text), "synod: error: a run crashed: %.300s\n", reason);
+	const int n = snprintf(text, sizeof(text), "%sa run crashed: %.300s\n", notice_label(NOTICE_ERROR), reason);
 	if (write(STDERR_FILENO, text, (size_t)n) < 0) {
 		_exit(EXIT_ENVIRONMENT);
 	}
@@ -98,7 +100,7 @@ static void check_written(const struct job *job)
 	struct diagnostics *silent = diagnostics_create();
 	struct scenario_file *file = scenario_read(job->output, NULL, 0, silent);
 	if (file == NULL) {
-		fprintf(stderr, "synod: note: %s does not find its data files: move it beside the scenario\n", job->output);
+		notice_note("%s does not find its data files: move it beside the scenario", job->output);
 	}
 	scenario_close(file);
 	diagnostics_destroy(silent);
@@ -201,7 +203,7 @@ static int draw_figure(struct job *job, FILE *account)
 	} else if (drawn) {
 		fprintf(account, "figure: %s\n", path);
 	} else if (path == NULL) {
-		fprintf(stderr, "synod: note: there is no figure: %s\n", error.text);
+		notice_note("there is no figure: %s", error.text);
 	}
 	return drawn || path == NULL ? EXIT_DONE : output_failed(&error);
 }
@@ -244,7 +246,7 @@ static int run_fit(struct job *job, const char *scenario)
 	struct results_error error = {0};
 	name_outputs(job, scenario);
 	if (job->fit.n_keys == 0 && job->values[CALIBRATE_OUTPUT].n > 0) {
-		complain("-o names the fitted scenario: add --fit KEY, or name the figure with --figure");
+		complain(FOR_CALLER("-o names the fitted scenario: add [[--fit KEY]], or name the figure with --figure"));
 		return EXIT_USAGE;
 	}
 	if (writes && !output_check(job->output, &job->kind, &error)) {

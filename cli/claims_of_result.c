@@ -3,6 +3,7 @@
 #include "command.h"
 
 #include "analysis/claims.h"
+#include "base/notice.h"
 #include "results/settings.h"
 #include "scenarios/as_data.h"
 #include "scenarios/scenario.h"
@@ -16,7 +17,7 @@ int status_of_claims(bool hold)
 {
 	if (!hold) {
 		fflush(stdout);
-		fputs("synod: --require-claims: a claim is not supported, or the scenario has none\n", stderr);
+		notice_remark("--require-claims: a claim is not supported, or the scenario has none");
 	}
 	return hold ? EXIT_DONE : EXIT_NO;
 }

@@ -1,6 +1,8 @@
 /* What all commands share (command.h): the printing of errors, and options whose values are numbers. */
 #include "command.h"
 
+#include "base/for_python.h"
+#include "base/notice.h"
 #include "results/results.h"
 
 #include <errno.h>
@@ -11,7 +13,7 @@ void complain(const char *format, ...)
 {
 	va_list arguments;
 	va_start(arguments, format);
-	fputs("synod: error: ", stderr);
+	fputs(notice_label(NOTICE_ERROR), stderr);
 	vfprintf(stderr, format, arguments);
 	fputc('\n', stderr);
 	va_end(arguments);
@@ -32,7 +34,7 @@ bool option_number(const char *option, const char *text, long long min, long lon
 	}
 	*number = strtoll(text, &end, 10);
 	if (errno != 0 || end == text || *end != '\0' || *number < min || *number > max) {
-		complain("%s takes a whole number from %lld to %lld, got '%s'", option, min, max, text);
+		complain("%s takes a whole number from %lld to %lld, got '%s'", OPTION_FOR_CALLER(option), min, max, text);
 		return false;
 	}
 	return true;

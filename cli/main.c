@@ -10,6 +10,7 @@
 #include "run/crash_restart.h"
 
 #include "attacks/attack.h"
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/library.h"
 #include "base/process.h"
@@ -272,10 +273,11 @@ static int run_command(const struct command *command, int argc, char **argv)
 		}
 		const struct option_spec *option = &command->options[at];
 		if (option->value == NULL && value != NULL) {
-			complain("%s takes no value", option->name);
+			complain("%s takes no value", OPTION_FOR_CALLER(option->name));
 			status = EXIT_USAGE;
 		} else if (option->value != NULL && value == NULL && i + 1 == argc) {
-			complain("%s needs a value: %s %s", option->name, option->name, option->value);
+			complain(FOR_CALLER("%s needs a value: %s[[ |]]%s"), OPTION_FOR_CALLER(option->name),
+				OPTION_FOR_CALLER(option->name), option->value);
 			status = EXIT_USAGE;
 		} else if (options[at].n == OPTION_VALUES_MAX) {
 			complain("%s is given more than %d times", option->name, OPTION_VALUES_MAX);

@@ -4,7 +4,9 @@
 #include "file_versions.h"
 
 #include "analysis/figures.h"
+#include "base/for_python.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "lab/kpi_list.h"
 #include "results/output.h"
 #include "theory_values.h"
@@ -136,45 +138,48 @@ static bool read_values(const struct option_values *values, unsigned *formats, s
 	const char *width = option_last(&values[OPTION_WIDTH]);
 	*formats = list == NULL ? 0 : figure_formats_parse(list);
 	if (list != NULL && *formats == 0) {
-		complain("--format takes svg, png and pdf, separated by commas, got '%s'", list);
+		complain(FOR_CALLER("[[--format]] takes svg, png and pdf, separated by commas, got '%s'"), list);
 		return false;
 	}
 	if (axes != NULL && figure_axes_parse(axes) == 0) {
-		complain("--log takes x, y, x,y or none, got '%s'", axes);
+		complain(FOR_CALLER("[[--log]] takes x, y, x,y or none, got '%s'"), axes);
 		return false;
 	}
 	if (width != NULL && !figure_width_parse(width, request)) {
 		complain(
-			"--width takes column, page, or a length from 5 to 50 cm such as '8 cm', '3.3 in' or '229.5pt', got '%s'",
+			FOR_CALLER(
+				"[[--width]] takes column, page, or a length from 5 to 50 cm such as '8 cm', '3.3 in' or '229.5pt', got '%s'"),
 			width);
 		return false;
 	}
 	const char *height = option_last(&values[OPTION_HEIGHT]);
 	request->height_pt = height == NULL ? 0 : figure_length_parse(height, 1);
 	if (height != NULL && request->height_pt == 0) {
-		complain("--height takes a length from 1 to 50 cm such as '4.5 cm' or '120pt', got '%s'", height);
+		complain(
+			FOR_CALLER("[[--height]] takes a length from 1 to 50 cm such as '4.5 cm' or '120pt', got '%s'"), height);
 		return false;
 	}
 	request->font = option_last(&values[OPTION_FONT]);
 	if (request->font != NULL && !figure_font_is_plain(request->font)) {
-		complain("--font takes the name of a family, such as 'Liberation Serif', got '%s'", request->font);
+		complain(
+			FOR_CALLER("[[--font]] takes the name of a family, such as 'Liberation Serif', got '%s'"), request->font);
 		return false;
 	}
 	for (size_t i = 0; i < values[OPTION_WITHOUT].n; i++) {
 		const char *parts = values[OPTION_WITHOUT].values[i];
 		if (parts_parse(parts) == 0) {
-			complain("--without takes front, rings or front,rings, got '%s'", parts);
+			complain(FOR_CALLER("[[--without]] takes front, rings or front,rings, got '%s'"), parts);
 			return false;
 		}
 		request->without |= parts_parse(parts);
 	}
 	const char *mark = option_last(&values[OPTION_MARK]);
 	if (mark != NULL && !figure_mark_parse(mark, &request->mark)) {
-		complain("--mark takes an axis and a number, such as x=500 or 'y=500 ms', got '%s'", mark);
+		complain(FOR_CALLER("[[--mark]] takes an axis and a number, such as x=500 or 'y=500 ms', got '%s'"), mark);
 		return false;
 	}
 	if (values[OPTION_MARK].n > 1) {
-		fprintf(stderr, "synod: note: a figure has only one --mark, so it gets the last one, %s\n", mark);
+		notice_note(FOR_CALLER("a figure has only one [[--mark]], so it gets the last one, %s"), mark);
 	}
 	struct figure_range *const ranges[] = {&request->x_range, &request->y_range};
 	for (size_t i = 0; i < 2; i++) {
@@ -199,8 +204,7 @@ static const struct figures_request *with_output(struct figures_request *request
 		(request->formats == 0 || request->formats == one.formats)) {
 		*request = one;
 	} else if (output_names_format(request->directory)) {
-		fprintf(stderr,
-			"synod: note: %s is taken for a folder; the name of one figure ends in its format: .svg, .png or .pdf\n",
+		notice_note("%s is taken for a folder; the name of one figure ends in its format: .svg, .png or .pdf",
 			request->directory);
 	}
 	return request;
@@ -216,8 +220,8 @@ static void warn_of_other_figures(const struct figures_request *request)
 	char *others = figures_of_other_results(&this_program, folder, request->path);
 	if (others[0] != '\0') {
 		fflush(stdout);
-		fprintf(stderr,
-			"synod: note: the folder %s also contains figures of another result: %s. Delete them, or give each study its own folder with -o.\n",
+		notice_note(
+			"the folder %s also contains figures of another result: %s. Delete them, or give each study its own folder with -o.",
 			folder, others);
 	}
 	free(others);

@@ -9,7 +9,9 @@
 #include "modules/needed_modules.h"
 
 #include "analysis/caption_keys.h"
+#include "base/for_python.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/process.h"
 #include "lab/kept_answers.h"
 #include "lab/kpi_list.h"
@@ -51,7 +53,8 @@ static char *scenario_path(const char *path)
 	}
 	bool has_own = access(own, F_OK) == 0;
 	if (shipped != NULL && has_own && !is_same_file(shipped, own)) {
-		fprintf(stderr, "note: `%s` is a scenario that comes with synod; for your own file, write `%s`\n", path, own);
+		fprintf(stderr, "%s`%s` is a scenario that comes with synod; for your own file, write `%s`\n",
+			NOTICE_LABEL("note: ", NOTICE_NOTE, NULL), path, own);
 	}
 	char *found = shipped != NULL ? shipped : memory_copy_text(has_own ? own : path);
 	free(own);
@@ -78,13 +81,12 @@ static void note_other_modules(const char *path, const struct results_header *he
 {
 	const char *have = modules_text();
 	if (header->modules != NULL && have == NULL) {
-		fprintf(stderr,
-			"synod: note: %s was made with the modules %s; without " MODULE_OPTION
-			" FILE.so, built-in plugins of the same names run in their place\n",
+		notice_note("%s was made with the modules %s; without " MODULE_OPTION
+					" FILE.so, built-in plugins of the same names run in their place",
 			path, header->modules);
 	} else if (header->modules != NULL && strcmp(have, header->modules) != 0) {
-		fprintf(stderr,
-			"synod: note: %s was made with the modules %s, and this command uses %s; a module's digest also changes when it is compiled again\n",
+		notice_note(
+			"%s was made with the modules %s, and this command uses %s; a module's digest also changes when it is compiled again",
 			path, header->modules, have);
 	}
 }
@@ -95,9 +97,8 @@ static void note_changed_input(const char *path, const struct results_header *he
 	int n;
 	const char *changed = header->inputs == NULL ? NULL : inputs_changed(header->inputs, scenario_inputs(file), &n);
 	if (changed != NULL) {
-		fprintf(stderr,
-			"synod: note: %.*s has changed since %s was made, and this command uses the present file: restore it, or run "
-			"the scenario again\n",
+		notice_note("%.*s has changed since %s was made, and this command uses the present file: restore it, or run "
+					"the scenario again",
 			n, changed, path);
 	}
 }
@@ -135,8 +136,8 @@ struct scenario_file *scenario_of_result(
 	if (file == NULL) {
 		tell_of_modules(path, header);
 		if (n_sets == 0 && strcmp(header->synod_version, SYNOD_VERSION) != 0) {
-			fprintf(stderr,
-				"synod: note: %s was written by synod %s (%s). This version may refuse input that has no right result (see docs/upgrading.md)\n",
+			notice_note(
+				"%s was written by synod %s (%s). This version may refuse input that has no right result (see docs/upgrading.md)",
 				path, excerpt(header->synod_version).text, excerpt(header->source).text);
 		}
 	} else {
@@ -187,7 +188,9 @@ static bool may_start(const char *name, const struct scenario_file *file)
 		return true;
 	}
 	if (n > 0) {
-		complain("%s starts external programs: review each `command`, then allow them with " ALLOW_OPTION, name);
+		complain(
+			FOR_CALLER("%s starts external programs: review each `command`, then allow them with " ALLOW_PLACEHOLDER),
+			scenario_title(name));
 	}
 	for (size_t i = 0; i < n; i++) {
 		fprintf(stderr, "  %s\n", commands[i]);
@@ -250,9 +253,10 @@ static void note_unknown_panel_kpis(const struct scenario_file *file, const char
 		}
 		if (kpi_find(&kpis, name) < 0 && !cell_is_one_of(name, "completed|stalled|unsafe")) {
 			const char *meant = kpi_meant(&kpis, name);
-			fprintf(stderr, "%s:%u: note: a panel cannot be drawn, since `%.100s` is no KPI and no swept key here; ",
-				given, line, name);
-			fprintf(stderr, meant != NULL ? "did you mean `%s`?\n" : "`synod list kpis` describes all\n", meant);
+			fprintf(stderr, "%sa panel cannot be drawn, since `%.100s` is no KPI and no swept key here; ",
+				NOTICE_LABEL(PHRASE("%s:%u: note: ", given, line), NOTICE_NOTE, NULL), name);
+			fprintf(stderr,
+				meant != NULL ? "did you mean `%s`?\n" : FOR_CALLER("`[[synod list kpis]]` describes all\n"), meant);
 			return;
 		}
 	}
@@ -278,7 +282,7 @@ static void tell_misfit(void *context, size_t claim, const char *that, const cha
 		const char *meant = kpi_meant(&misfits->schemas.kpis, name);
 		snprintf(why, sizeof(why),
 			meant != NULL ? "`%s` is no KPI here; did you mean `%s`?"
-						  : "`%s` is no KPI here; `synod list kpis` describes all",
+						  : FOR_CALLER("`%s` is no KPI here; `[[synod list kpis]]` describes all"),
 			name, meant);
 	}
 	scenario_tell_misfit(misfits->file, claim, why, claims_must_fit, misfits->diagnostics);
@@ -314,8 +318,8 @@ static void note_unknown_caption_keys(const struct scenario_file *file, const ch
 		}
 		if (!is_known) {
 			fprintf(stderr,
-				"%s: note: the caption will keep `{%s}`, which is no key with a value; `synod check` prints all keys\n",
-				given, key);
+				"%sthe caption will keep `{%s}`, which is no key with a value; `synod check` prints all keys\n",
+				NOTICE_LABEL(PHRASE("%s: note: ", given), NOTICE_NOTE, NULL), key);
 		}
 	}
 }
@@ -373,8 +377,8 @@ struct scenario_file *scenario_given_with(
 	}
 	free(path);
 	if (file != NULL && !may_start(name, file)) {
-		diagnostics_add(
-			diagnostics, name, "external_programs", "the scenario starts external programs, which need " ALLOW_OPTION);
+		diagnostics_add(diagnostics, name, "external_programs",
+			FOR_CALLER("the scenario starts external programs, which need " ALLOW_PLACEHOLDER));
 		scenario_close(file);
 		file = NULL;
 	}

@@ -3,6 +3,7 @@
 #include "argument_errors.h"
 #include "command.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "scenarios/scenario.h"
 
@@ -167,6 +168,6 @@ void suggest_scenario(const char *name, bool own)
 	} else {
 		fputs("note: ", stderr);
 	}
-	fputs("`synod list scenarios` shows all scenarios that come with synod\n", stderr);
+	fputs(FOR_CALLER("`[[synod list scenarios]]` shows all scenarios that come with synod\n"), stderr);
 	arena_finish(&arena);
 }

@@ -3,6 +3,8 @@
 #include "show_plugin_terms.h"
 #include "modules/needed_modules.h"
 
+#include "base/for_python.h"
+#include "base/notice.h"
 #include "base/text_wrap.h"
 #include "lab/kpi_list.h"
 #include "results/show.h"
@@ -134,7 +136,7 @@ static int show_summary_from_scenario(
 {
 	if (request->names != NULL) {
 		snprintf(error->text, sizeof(error->text),
-			"--names needs a file that stores its summary, but this one is older or unfinished");
+			FOR_CALLER("[[--names]] needs a file that stores its summary, but this one is older or unfinished"));
 		return 1;
 	}
 	const char *const no_sets[1] = {0};
@@ -210,9 +212,8 @@ static void show_settings(struct results_file *file, const char *path)
 	fputs(text, stdout);
 	free(text);
 	settings_destroy(stated);
-	fprintf(stderr,
-		"synod: note: these are only the keys that the scenario of %s sets; `synod check` on the file adds the defaults\n",
-		path);
+	notice_note(
+		"these are only the keys that the scenario of %s sets; `synod check` on the file adds the defaults", path);
 }
 
 /* A carriage return ends a line in YAML, but would be escaped like every control character. */
@@ -272,7 +273,9 @@ static int show_claims(const struct option_values *values, const char *path)
 {
 	for (size_t i = 0; options[i].name != NULL; i++) {
 		if (values[i].n > 0 && i != OPTION_JSON && strstr(options[i].name, "claims") == NULL) {
-			complain("claims are tested against the whole file, and printed as text or --json: leave out %s",
+			complain(
+				FOR_CALLER(
+					"claims are tested against the whole file, and printed as text or [[--json|json=True]]: leave out %s"),
 				options[i].name);
 			return EXIT_USAGE;
 		}
@@ -297,7 +300,7 @@ static bool summary_options_fit(const struct option_values *values)
 {
 	const bool is_latex = values[OPTION_LATEX].n > 0;
 	if (values[OPTION_NAMES].n > 0 && !is_latex) {
-		complain("--names needs --latex");
+		complain(FOR_CALLER("[[--names]] needs [[--latex|latex=True]]"));
 		return false;
 	}
 	for (size_t i = 0; options[i].name != NULL && (is_latex || values[OPTION_KPI].n + values[OPTION_ACROSS].n > 0);
@@ -359,7 +362,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 		return EXIT_USAGE;
 	}
 	if (values[OPTION_WHERE].n > 0 && values[OPTION_NOTES].n + values[OPTION_SETTINGS].n > 0) {
-		complain("--notes and --settings describe the whole file: leave out --where");
+		complain(FOR_CALLER("--notes and --settings describe the whole file: leave out [[--where]]"));
 		return EXIT_USAGE;
 	}
 	struct results_error error = {0};

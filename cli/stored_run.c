@@ -3,6 +3,7 @@
 #include "command.h"
 
 #include "base/file_digest.h"
+#include "base/notice.h"
 #include "results/repairs.h"
 
 #include <math.h>
@@ -46,8 +47,7 @@ static bool differs(const char *path, struct results_file *results, const struct
 		char what[200] = "its events have another digest";
 		if (find_other_kpi(summary, runs, schema, row, what, sizeof(what)) ||
 			strcmp(block_get(runs, schema, row, (size_t)digest).string, summary->digest) != 0) {
-			fprintf(stderr,
-				"synod: note: this run differs from run %llu in %s: %s; `synod verify` on that file says why\n",
+			notice_note("this run differs from run %llu in %s: %s; `synod verify` on that file says why",
 				(unsigned long long)summary->run, path, what);
 			return true;
 		}

@@ -1,6 +1,7 @@
 /* Examines existing files under the name of a new result. */
 #include "h5_errors.h"
 #include "atomic_file.h"
+#include "base/for_python.h"
 #include "base/note_list.h"
 #include "results/diff.h"
 #include "results/same_runs.h"
@@ -205,8 +206,9 @@ static enum results_found compare(const char *path, const struct results_header 
 	results_close(file);
 	if (what != FOUND_FINISHED && what != FOUND_PART) {
 		error->other = true;
-		results_fail(error, "cannot write %s: %s; name another file%s, or replace it with --force", path, cause,
-			what == FOUND_OTHER_VERSION ? "" : REUSE_ADVICE);
+		results_fail(error,
+			FOR_CALLER("cannot write %s: %s; name another file%s, or replace it with [[--force|force=True]]"), path,
+			cause, what == FOUND_OTHER_VERSION ? "" : FOR_CALLER(REUSE_ADVICE));
 	}
 	return what;
 }

@@ -8,6 +8,7 @@
 #include "results/same_runs.h"
 #include "results/show.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "base/system.h"
@@ -269,8 +270,9 @@ static bool write_head(struct journal *journal, const struct journal_head *head,
 
 static bool damaged(const struct journal *journal, struct results_error *error)
 {
-	return results_fail(
-		error, "cannot continue from %s: its header is damaged; start again with --force", journal->path_journal);
+	return results_fail(error,
+		FOR_CALLER("cannot continue from %s: its header is damaged; start again with [[--force|force=True]]"),
+		journal->path_journal);
 }
 
 /* Says how the scenario differs from that of the description at `journal->end`, which may be missing or damaged. */
@@ -305,8 +307,9 @@ static bool head_matches(const struct journal *journal, const struct journal_hea
 		if (release) {
 			error->other = true;
 			return results_fail(error,
-				"cannot write %s: it would replace unfinished work of %s (%s); continue with that version, name another "
-				"file, or discard that work with --force",
+				FOR_CALLER(
+					"cannot write %s: it would replace unfinished work of %s (%s); continue with that version, name another "
+					"file, or discard that work with [[--force|force=True]]"),
 				journal->path, release, journal->path_journal);
 		}
 		what = journal->header.xgboost ? "another version of synod, of its modules or of XGBoost"
@@ -325,8 +328,8 @@ static bool head_matches(const struct journal *journal, const struct journal_hea
 	}
 	return !what ||
 		results_fail(error,
-			"cannot write %s: it would replace unfinished work of %s (%s); %sname another file, or "
-			"discard that work with --force",
+			FOR_CALLER("cannot write %s: it would replace unfinished work of %s (%s); %sname another file, or "
+					   "discard that work with [[--force|force=True]]"),
 			journal->path, what, journal->path_journal, way);
 }
 
@@ -345,8 +348,8 @@ static bool inputs_match(const struct journal *journal, const char *inputs, stru
 	error->other = changed != NULL;
 	return !changed ||
 		results_fail(error,
-			"cannot write %s: %.*s has changed since the unfinished runs in %s were made; " SAVE_ADVICE
-			"name another file, or discard them with --force",
+			FOR_CALLER("cannot write %s: %.*s has changed since the unfinished runs in %s were made; " SAVE_ADVICE
+					   "name another file, or discard them with [[--force|force=True]]"),
 			journal->path, n, changed, journal->path_journal);
 }
 

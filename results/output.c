@@ -2,7 +2,9 @@
 
 #include "atomic_file.h"
 #include "base/cleanup.h"
+#include "base/for_python.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/text_ends.h"
 #include "h5_errors.h"
 
@@ -132,14 +134,16 @@ static bool may_write(const char *path, const struct output_kind *kind, struct r
 		return false;
 	}
 	if (exists && kind->always_new && !kind->force) {
-		return refuse(error, path, "the file exists: name another one, or replace it with --force");
+		return refuse(
+			error, path, FOR_CALLER("the file exists: name another one, or replace it with [[--force|force=True]]"));
 	}
 	if (!exists || !S_ISREG(status.st_mode) || status.st_size == 0 || kind->force || kind->begins == NULL) {
 		return true;
 	}
 	return is_earlier_output(path, kind) ||
 		refuse(error, path,
-			"the file exists and is not recognised as an earlier output: name another file, or replace it with --force");
+			FOR_CALLER(
+				"the file exists and is not recognised as an earlier output: name another file, or replace it with [[--force|force=True]]"));
 }
 
 bool output_check(const char *path, const struct output_kind *kind, struct results_error *error)
@@ -148,7 +152,7 @@ bool output_check(const char *path, const struct output_kind *kind, struct resul
 		return false;
 	}
 	if (misleads(path, kind)) {
-		fprintf(stderr, "synod: note: %s gets the format .%.*s, although its extension is another\n", path,
+		notice_note("%s gets the format .%.*s, although its extension is another", path,
 			(int)strcspn(kind->endings, " "), kind->endings);
 	}
 	return true;

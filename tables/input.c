@@ -1,7 +1,9 @@
 #include "tables/input.h"
 
 #include "tables/column_types.h"
+#include "base/for_python.h"
 #include "base/marker_words.h"
+#include "base/notice.h"
 #include "base/text_ends.h"
 
 #include <stdarg.h>
@@ -9,14 +11,17 @@
 
 const char *table_input_name(const struct table_input *input)
 {
-	return strcmp(input->path, "-") == 0 ? "standard input" : input->path;
+	if (strcmp(input->path, "-") != 0) {
+		return input->path;
+	}
+	return is_for_python() ? "DataFrame" : "standard input";
 }
 
 void table_input_note(const struct table_input *input, const char *format, ...)
 {
 	va_list arguments;
 	va_start(arguments, format);
-	fprintf(input->notes, "synod: note: %s: ", table_input_name(input));
+	fprintf(input->notes, "%s%s: ", notice_label(NOTICE_NOTE), table_input_name(input));
 	vfprintf(input->notes, format, arguments);
 	fputc('\n', input->notes);
 	va_end(arguments);

@@ -1,5 +1,6 @@
 #include "tables/participants.h"
 
+#include "base/notice.h"
 #include "tables/cells.h"
 #include "tables/column_types.h"
 #include "tables/take_columns.h"
@@ -97,7 +98,7 @@ static bool copy_role(struct table_input *input, const struct csv_table *table, 
 /* Names the columns and the number of rows that were read. */
 static void tell_taken(struct table_input *input, const struct csv_table *table, const size_t *taken, size_t n)
 {
-	fprintf(input->notes, "synod: note: %s: using ", table_input_name(input));
+	fprintf(input->notes, "%s%s: using ", notice_label(NOTICE_NOTE), table_input_name(input));
 	if (table->column_names == NULL) {
 		fprintf(input->notes, "%zu column%s without a header", n, n == 1 ? "" : "s");
 	}
@@ -332,7 +333,7 @@ static bool copy_values(struct table_input *input, const struct csv_table *table
 		char note[TEXT_NOTES_BYTES] = "";
 		heading_note_factor(&heading, note);
 		if (ms != NULL && note[0] != '\0') {
-			fprintf(input->notes, "synod: note: %s: %s\n", table_input_name(input), note);
+			table_input_note(input, "%s", note);
 		}
 		bool converts = ms != NULL && unit != NULL &&
 			(unit->dimension == UNIT_TIME || unit->dimension >= UNIT_OTHER || unit->name[1] != '\0');

@@ -1,5 +1,6 @@
 #include "user_labels.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/text_file.h"
 #include "base/text_split.h"
@@ -121,6 +122,6 @@ bool given_names_print_unused(const struct given_names *names, const char *subje
 			fprintf(out, "`%s`", names->list[i].what);
 		}
 	}
-	fputs(n > 0 ? ", which --names renames.\n" : "", out);
+	fputs(n > 0 ? FOR_CALLER(", which [[--names]] renames.\n") : "", out);
 	return n > 0;
 }

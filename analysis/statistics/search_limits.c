@@ -1,5 +1,6 @@
 #include "search_limits.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "runs/attacker_counts.h"
@@ -204,7 +205,8 @@ bool limits_init(struct limits *limits, const struct frame *frame, const char *c
 	for (size_t i = 0; i < n_where; i++) {
 		if (!selects_whole_bisections(limits, where[i])) {
 			return FAILURE(error,
-				"--where %.100s removes runs that the limit depends on: select by the other swept keys", where[i]);
+				FOR_CALLER("[[--where]] %.100s removes runs that the limit depends on: select by the other swept keys"),
+				where[i]);
 		}
 	}
 	limits->values = memory_zeroed(2 * frame->n_rows, sizeof(*limits->values));

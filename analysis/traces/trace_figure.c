@@ -1,7 +1,9 @@
 #include "trace_figure.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/marker_words.h"
+#include "base/notice.h"
 #include "base/text_ends.h"
 
 #include "engine/world.h"
@@ -584,14 +586,15 @@ static size_t set_lines(struct trace_figure *trace, char (*names)[32])
 static bool fits(const struct trace_figure *trace, size_t n_lines, struct results_error *error)
 {
 	if (n_lines > LINES_MAX) {
-		snprintf(error->text, sizeof(error->text), "%zu nodes are too many for one figure: select up to %d with --node",
-			n_lines, LINES_MAX);
+		snprintf(error->text, sizeof(error->text),
+			FOR_CALLER("%zu nodes are too many for one figure: select up to %d with [[--node]]"), n_lines, LINES_MAX);
 		return false;
 	}
 	if (trace->n_arrows_wanted > TRACE_ARROWS_MAX) {
 		snprintf(error->text, sizeof(error->text),
-			"%zu messages do not fit into a figure (at most %d): select fewer with --from, --until, --node "
-			"and --kind",
+			FOR_CALLER(
+				"%zu messages do not fit into a figure (at most %d): select fewer with [[--from]], [[--until]], [[--node]] "
+				"and [[--kind]]"),
 			trace->n_arrows_wanted, TRACE_ARROWS_MAX);
 		return false;
 	}
@@ -686,9 +689,10 @@ int trace_figure_draw(struct trace_figure *trace, const struct figures_request *
 															   : WRONG_ENVIRONMENT;
 	}
 	if (status == DONE && figure->n_arrows > READABLE_ARROWS) {
-		fprintf(stderr,
-			"synod: note: the figure has %zu arrows, which cover each other: select fewer with --kind, --node or a shorter "
-			"time\n",
+		notice_note(
+			FOR_CALLER(
+				"the figure has %zu arrows, which cover each other: select fewer with [[--kind]], [[--node]] or a shorter "
+				"time"),
 			figure->n_arrows);
 	}
 	free(names);

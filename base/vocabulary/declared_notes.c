@@ -410,7 +410,7 @@ const struct note_declaration declared_notes[] = {
 	/* Sweeps: other notes. */
 	ON_SWEEP("changed-program", HIGH, "",
 		"{file} has changed during the sweep, so the runs may mix two versions of a program. Run the sweep "
-		"again with `--force`. If the program itself writes this file, give it the ending .log, so that synod "
+		"again with `--force`, or `force=True` in Python. If the program itself writes this file, give it the ending .log, so that synod "
 		"ignores it"),
 	ON_SWEEP("scenario", HIGH, "", "{a_warning_of_synod_check}"),
 	/* It stands for notes that did not fit. Runs store it too, and must not drop it. */

@@ -1,6 +1,7 @@
 /* The tables of all facts, and the reading of declarations. */
 #include "base/facts.h"
 
+#include "base/for_python.h"
 #include "base/param_kind.h"
 #include "base/text_ends.h"
 
@@ -435,7 +436,8 @@ bool facts_check(const char *text, const struct param *params, char why[PLUGIN_W
 	struct fact fact;
 	while (split_next(&text, &fact)) {
 		if (!look_up(&fact)) {
-			snprintf(why, PLUGIN_WHY, "`%s` is no known fact; `synod list facts` shows all", fact.phrase);
+			snprintf(
+				why, PLUGIN_WHY, FOR_CALLER("`%s` is no known fact; `[[synod list facts]]` shows all"), fact.phrase);
 			return false;
 		}
 		if (evaluate(fact.condition, params, NULL) == ANSWER_INVALID) {

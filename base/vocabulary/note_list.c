@@ -1,7 +1,7 @@
-#include "base/for_python.h"
 #include "base/note_list.h"
 
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/related_kpis.h"
 
 #include <assert.h>
@@ -279,7 +279,7 @@ void note_list_read_lines(struct note_list *list, const char *texts, const char 
 void note_list_print(struct note_list *list, FILE *out)
 {
 	for (size_t i = 0; i < list->n; i++) {
-		fprintf(out, "\nnote: %s%s\n", PYTHON_CODE(list->all[i].record), list->all[i].text);
+		fprintf(out, "\n%s%s\n", NOTICE_LABEL("note: ", NOTICE_NOTE, list->all[i].record), list->all[i].text);
 	}
 	note_list_finish(list);
 }

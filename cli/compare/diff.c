@@ -2,6 +2,7 @@
 #include "command.h"
 #include "first_difference.h"
 #include "verify_changes.h"
+#include "base/for_python.h"
 
 static const struct option_spec options[] = {
 	{"--common", NULL, NULL,
@@ -35,8 +36,8 @@ static int report(const struct changes *changes, const char *const *paths, bool 
 		/* Users' scripts may match these words. */
 		printf("%s and %s have equal numbers\n", paths[0], paths[1]);
 	} else if (!diff_passes(diff) && diff->n_differing == 0 && diff->n_pairs > diff_n_failed(diff)) {
-		puts(
-			"The common runs agree, but a file has additional runs or a different order. Add --common to accept this.");
+		puts(FOR_CALLER(
+			"The common runs agree, but a file has additional runs or a different order. Add [[--common|common=True]] to accept this."));
 	}
 	if (changes->first != NULL) {
 		first_difference_print(changes->first, diff, paths);

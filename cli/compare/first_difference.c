@@ -9,6 +9,7 @@
 #include "verify_changes.h"
 
 #include "argument_errors.h"
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "base/marker_words.h"
@@ -199,7 +200,8 @@ static const char *caveat_of(const struct first_difference *first)
 		return "The cause may also be in the rewards, which traces do not record.";
 	}
 	if (first->has_tolerance && !is_number) {
-		return "The cause may also be in the contents of messages, which are not compared with --tolerance.";
+		return FOR_CALLER(
+			"The cause may also be in the contents of messages, which are not compared with [[--tolerance]].");
 	}
 	return first->is_in_trace
 		? ""
@@ -283,9 +285,10 @@ void first_difference_print(const struct first_difference *first, const struct d
 				first->runs[s], paths[s]);
 		} else if (!first->repeats[s]) {
 			printf(
-				"Run %" PRId64
-				" of %s cannot be repeated. This needs the original versions of synod and of any modules, the original "
-				"scripts and data in the current folder or next to the result, and `--allow-external` for external programs.\n",
+				FOR_CALLER(
+					"Run %" PRId64
+					" of %s cannot be repeated. This needs the original versions of synod and of any modules, the original "
+					"scripts and data in the current folder or next to the result, and `[[--allow-external|allow_external=True]]` for external programs.\n"),
 				first->runs[s], paths[s]);
 		}
 	}

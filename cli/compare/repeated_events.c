@@ -6,6 +6,7 @@
 #include "attacks/attack.h"
 #include "base/child.h"
 #include "base/cleanup.h"
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/system.h"
 #include "engine/world.h"
@@ -260,7 +261,7 @@ void repetition_begin(struct repetition *repetition, uint64_t event_i)
 	int ends[2];
 	repetition->process = system_pipe(ends) ? child_fork() : -1;
 	if (repetition->process < 0) {
-		complain("--first cannot start a process: end other programs, and try again");
+		complain(FOR_CALLER("[[--first|first=True]] cannot start a process: end other programs, and try again"));
 		exit(EXIT_ENVIRONMENT);
 	}
 	const bool is_child = repetition->process == 0;

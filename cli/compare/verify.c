@@ -12,6 +12,7 @@
 #include "verify_part.h"
 
 #include "base/cleanup.h"
+#include "base/for_python.h"
 #include "base/quantity.h"
 #include "base/text.h"
 #include "lab/kept_answers.h"
@@ -447,7 +448,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	const char *for_text = option_last(&values[OPTION_FOR]);
 	int64_t for_ns = 0;
 	if (for_text != NULL && (quantity_duration(for_text, &for_ns) != QUANTITY_FINE || for_ns <= 0)) {
-		complain("--for takes a time, such as 10min, got '%s'", for_text);
+		complain(FOR_CALLER("[[--for]] takes a time, such as 10min, got '%s'"), for_text);
 		return EXIT_USAGE;
 	}
 	if (!tolerance_read(option_last(&values[OPTION_TOLERANCE]), &job.rules) ||
@@ -458,7 +459,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 		return verify_archive(&job, for_ns);
 	}
 	if (for_text != NULL) {
-		complain("--for applies only to archives, and %s is not an archive", job.path);
+		complain(FOR_CALLER("[[--for]] applies only to archives, and %s is not an archive"), job.path);
 		return EXIT_USAGE;
 	}
 	return verify_result(&job);

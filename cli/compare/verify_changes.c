@@ -1,6 +1,7 @@
 /* The text has the causes first, and then the sizes. It fits one screen, since the JSON has the complete lists. */
 #include "verify_changes.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/quantity.h"
 #include "base/text.h"
@@ -38,13 +39,16 @@ bool tolerance_read(const char *text, struct diff_rules *rules)
 		is_good = end != second && rules->absolute >= 0 && isfinite(rules->absolute);
 		if (second[0] == '0' && isdigit((unsigned char)second[1])) {
 			complain(
-				"--tolerance '%s' seems to have a decimal comma: write a point, since a comma separates REL and ABS",
+				FOR_CALLER(
+					"[[--tolerance]] '%s' seems to have a decimal comma: write a point, since a comma separates REL and ABS"),
 				excerpt(text).text);
 			return false;
 		}
 	}
 	if (!is_good || *end != '\0') {
-		complain("--tolerance takes REL or REL,ABS with 0 <= REL < 1 and 0 <= ABS, such as 1e-9,1e-12, got '%s'",
+		complain(
+			FOR_CALLER(
+				"[[--tolerance]] takes REL or REL,ABS with 0 <= REL < 1 and 0 <= ABS, such as 1e-9,1e-12, got '%s'"),
 			excerpt(text).text);
 		return false;
 	}
@@ -505,7 +509,9 @@ static void print_kpis(const struct changes *changes)
 	if (largest >= LAST_DIGITS) {
 		print_kpi_table(changes);
 	} else if (diff->n_kpis > 0) {
-		printf("The largest relative difference in any KPI is only %.2g. Use --tolerance to accept such differences.\n",
+		printf(
+			FOR_CALLER(
+				"The largest relative difference in any KPI is only %.2g. Use [[--tolerance]] to accept such differences.\n"),
 			largest);
 	} else if (has_kpis) {
 		puts(diff->rules.has_tolerance ? "No KPI differs by more than the tolerance." : "No KPI differs.");

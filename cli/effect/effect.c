@@ -3,6 +3,7 @@
 
 #include "attack_fault_effect.h"
 #include "effect_trials.h"
+#include "base/for_python.h"
 #include "run/mpi_sweep.h"
 #include "results/output.h"
 
@@ -50,7 +51,7 @@ static bool open_both(struct effect_request *request, const struct option_values
 	struct option_values sets = *given;
 	struct results_error error;
 	if (sets.n + 2 + EFFECT_SETTINGS_MAX > OPTION_VALUES_MAX) {
-		complain("too many --set options");
+		complain(FOR_CALLER("too many [[--set]] options"));
 		return false;
 	}
 	sets.values[sets.n++] = "record=[decisions]";
@@ -59,7 +60,8 @@ static bool open_both(struct effect_request *request, const struct option_values
 		return false;
 	}
 	if (request->point >= scenario_n_points(files[0])) {
-		complain("--point must be less than %zu, the number of points in the sweep", scenario_n_points(files[0]));
+		complain(FOR_CALLER("[[--point]] must be less than %zu, the number of points in the sweep"),
+			scenario_n_points(files[0]));
 		return false;
 	}
 	if (!effect_can_leave_out(request, &error)) {
@@ -117,7 +119,7 @@ static bool lacks_options(const struct option_values *values, const int *which, 
 {
 	for (size_t i = 0; i < n; i++) {
 		if (values[which[i]].n > 0) {
-			complain("%s %s", options[which[i]].name, why);
+			complain("%s %s", OPTION_FOR_CALLER(options[which[i]].name), why);
 			return false;
 		}
 	}
@@ -129,9 +131,9 @@ static int repeat_study(const struct option_values *values, int option, const ch
 	long long n_threads = processors_allowed();
 	if (!lacks_options(values, (const int[]){OPTION_WITHOUT, OPTION_POINT, OPTION_ITEMS}, 3,
 			PHRASE("concerns one attack or fault, but %s repeats the whole study: leave out one of them",
-				options[option].name)) ||
+				OPTION_FOR_CALLER(options[option].name))) ||
 		!lacks_options(values, (const int[]){OPTION_DEFAULTS}, option == OPTION_ASSUMPTIONS,
-			"and --assumptions need a command each") ||
+			FOR_CALLER("and [[--assumptions|assumptions=True]] need a command each")) ||
 		!option_number("-j", option_last(&values[OPTION_JOBS]), 1, 1024, &n_threads)) {
 		return EXIT_USAGE;
 	}
@@ -155,13 +157,13 @@ static int run(const struct option_values *values, const char *const *arguments,
 		return repeat_study(
 			values, values[OPTION_ASSUMPTIONS].n > 0 ? OPTION_ASSUMPTIONS : OPTION_DEFAULTS, arguments[0]);
 	}
-	if (!lacks_options(
-			values, (const int[]){OPTION_KPI, OPTION_JOBS, OPTION_STRICT}, 3, "needs --defaults or --assumptions")) {
+	if (!lacks_options(values, (const int[]){OPTION_KPI, OPTION_JOBS, OPTION_STRICT}, 3,
+			FOR_CALLER("needs [[--defaults|defaults=True]] or [[--assumptions|assumptions=True]]"))) {
 		return EXIT_USAGE;
 	}
 	if (request.name == NULL) {
-		complain(
-			"--without is missing: name the attack or fault to leave out, such as --without attacks.0, or use --defaults or --assumptions");
+		complain(FOR_CALLER(
+			"[[--without]] is missing: name the attack or fault to leave out, such as [[--without attacks.0]], or use [[--defaults]] or [[--assumptions]]"));
 		return EXIT_USAGE;
 	}
 	if (!option_number("--point", option_last(&values[OPTION_POINT]), 0, INT32_MAX, &point)) {

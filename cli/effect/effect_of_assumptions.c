@@ -9,6 +9,7 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/text.h"
 #include "base/text_wrap.h"
 #include "scenarios/as_data.h"
@@ -376,7 +377,7 @@ static bool try_all(struct study *study, const struct variation *variations, str
 			add_remark(account, LINE_UNTESTED, 0, variation->name, variation->skipped.text);
 		} else {
 			if (!study->request->quiet && (is_long || clock_s(CLOCK_MONOTONIC) - started_s >= LONG_WAIT_S)) {
-				fprintf(stderr, "synod: variation %zu of %d: %s\n", i + 1, VARIATIONS, variation->name);
+				notice_remark("variation %zu of %d: %s", i + 1, VARIATIONS, variation->name);
 			}
 			good = try_variation(study, variation, account);
 		}

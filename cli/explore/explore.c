@@ -1,4 +1,6 @@
 /* synod explore: searches for a schedule of faults and lies that breaks a protocol. */
+#include "base/for_python.h"
+#include "base/notice.h"
 #include "base/text.h"
 #include "command.h"
 #include "violation_files.h"
@@ -106,9 +108,9 @@ static void show_progress(void *context, const struct explore_progress *now)
 		double left_s = time_left(watcher->request, now);
 		dprintf(STDERR_FILENO,
 			"%s%" PRIu64 " runs, %.0f a second, %" PRIu64 " states, %" PRIu64 " violation%s, about %.0f s left%s",
-			watcher->is_terminal ? "\r" : "synod: ", now->n_runs, (double)now->n_runs / now->elapsed_s, now->n_states,
-			now->n_violations, now->n_violations == 1 ? "" : "s", left_s > 0 ? left_s : 0,
-			watcher->is_terminal ? "\033[K" : "\n");
+			watcher->is_terminal ? "\r" : notice_label(NOTICE_REMARK), now->n_runs,
+			(double)now->n_runs / now->elapsed_s, now->n_states, now->n_violations, now->n_violations == 1 ? "" : "s",
+			left_s > 0 ? left_s : 0, watcher->is_terminal ? "\033[K" : "\n");
 	}
 }
 
@@ -244,8 +246,8 @@ static void print_summary(const struct explore_request *request, const struct ex
 	if (result->undecided.n > 0) {
 		printf("\nThe limit of events left ");
 		print_runs(&result->undecided);
-		printf(" undecided: the protocol may have stopped. The same command with `--show %" PRIu64
-			   "` prints the first schedule; run it with a higher `stop.events`.\n",
+		printf(FOR_CALLER(" undecided: the protocol may have stopped. The same command with `[[--show |show=]]%" PRIu64
+						  "` prints the first schedule; run it with a higher `stop.events`.\n"),
 			result->undecided.first[0]);
 	} else if (explore_n_broken(result) == 0 && result->n_runs > 0) {
 		bool goes_on = result->heals && result->at_known_limit.n == 0;
@@ -254,7 +256,8 @@ static void print_summary(const struct explore_request *request, const struct ex
 		gaps_print(request, result);
 	}
 	if ((request->for_s > 0 || atomic_load(&interrupted)) && result->n_runs > 0) {
-		printf("\nWith `--runs %" PRIu64 " --seed %" PRIu64 "`, the same search gives the same result.\n",
+		printf(FOR_CALLER("\nWith `[[--runs |runs=]]%" PRIu64 " [[--seed |seed=]]%" PRIu64
+						  "`, the same search gives the same result.\n"),
 			result->n_runs, request->seed);
 	}
 }
@@ -275,8 +278,9 @@ static void print_heading(const struct explore_violation *violation)
 {
 	if (violation->is_note) {
 		printf(
-			"\nnote: in run %" PRIu64
-			", %s. This is not a violation, since the protocol does not declare `promises totality`; `--strict` makes it one.\n",
+			FOR_CALLER(
+				"\nnote: in run %" PRIu64
+				", %s. This is not a violation, since the protocol does not declare `promises totality`; `[[--strict|strict=True]]` makes it one.\n"),
 			violation->first_run, violation->reason);
 		return;
 	}
@@ -331,15 +335,15 @@ static bool read_request(const struct option_values *values, struct explore_requ
 	sim_time for_ns = 0;
 	if (values[OPTION_JSON].n > 0 &&
 		values[OPTION_WORST].n + values[OPTION_SHOW].n + values[OPTION_BREAK_ASSUMPTIONS].n > 0) {
-		complain("--json cannot be combined with --worst, --show or --break-assumptions");
+		complain(FOR_CALLER("[[--json]] cannot be combined with [[--worst]], [[--show]] or [[--break-assumptions]]"));
 		return false;
 	}
 	if (for_text != NULL && values[OPTION_RUNS].n > 0) {
-		complain("--runs and --for exclude each other: use one of them");
+		complain(FOR_CALLER("[[--runs]] and [[--for]] exclude each other: use one of them"));
 		return false;
 	}
 	if (for_text != NULL && (quantity_duration(for_text, &for_ns) != QUANTITY_FINE || for_ns <= 0)) {
-		complain("--for takes a time, such as 10min, got '%s'", for_text);
+		complain(FOR_CALLER("[[--for]] takes a time, such as 10min, got '%s'"), for_text);
 		return false;
 	}
 	if (!option_number("--runs", option_last(&values[OPTION_RUNS]), 1, INT64_MAX, &n_runs) ||
@@ -373,8 +377,9 @@ static void died(uint64_t run, const char *reason)
 {
 	char text[300];
 	int n = snprintf(text, sizeof(text),
-		"synod: error: run %" PRIu64 " crashed: %s; the same command with `--show %" PRIu64 "` prints its scenario\n",
-		run, reason, run);
+		FOR_CALLER("%srun %" PRIu64 " crashed: %s; the same command with `[[--show |show=]]%" PRIu64
+				   "` prints its scenario\n"),
+		notice_label(NOTICE_ERROR), run, reason, run);
 	if (write(STDERR_FILENO, text, (size_t)n) < 0) {
 		_exit(EXIT_ENVIRONMENT);
 	}
@@ -455,9 +460,9 @@ static void attack_died(uint64_t run, const char *reason)
 {
 	char text[1000];
 	const char *attacks = worst_case_running();
-	int n = attacks == NULL
-		? snprintf(text, sizeof(text), "synod: error: a run crashed: %s\n", reason)
-		: snprintf(text, sizeof(text), "synod: error: a run with `attacks: %.700s` crashed: %s\n", attacks, reason);
+	int n = attacks == NULL ? snprintf(text, sizeof(text), "%sa run crashed: %s\n", notice_label(NOTICE_ERROR), reason)
+							: snprintf(text, sizeof(text), "%sa run with `attacks: %.700s` crashed: %s\n",
+								  notice_label(NOTICE_ERROR), attacks, reason);
 	if (write(STDERR_FILENO, text, (size_t)n) < 0) {
 		_exit(EXIT_ENVIRONMENT);
 	}
@@ -470,8 +475,8 @@ static int search_worst(const struct option_values *values, const char *scenario
 	if (values[OPTION_FOR].n + values[OPTION_BEYOND].n + values[OPTION_FIRST].n + values[OPTION_SHOW].n +
 			values[OPTION_STRICT].n + values[OPTION_BREAK_ASSUMPTIONS].n >
 		0) {
-		complain(
-			"--worst cannot be combined with --strict, --break-assumptions, --for, --beyond, --first or --show; it takes --runs, --liars, --lies and --without");
+		complain(FOR_CALLER(
+			"[[--worst]] cannot be combined with [[--strict]], [[--break-assumptions]], [[--for]], [[--beyond]], [[--first]] or [[--show]]; it takes [[--runs]], [[--liars]], [[--lies]] and [[--without]]"));
 		return EXIT_USAGE;
 	}
 	if (!option_number("--liars", option_last(&values[OPTION_LIARS]), 1, SIM_NODES_MAX, &n_liars)) {
@@ -500,8 +505,7 @@ static void note_ignored_seed(const struct option_values *values)
 	for (size_t i = 0; i < values[OPTION_SET].n && values[OPTION_SEED].n == 0; i++) {
 		const char *set = values[OPTION_SET].values[i];
 		if (strcspn(set, " =") == strlen("seed") && strncmp(set, "seed", strlen("seed")) == 0) {
-			fputs(
-				"synod: note: the scenario's `seed` does not change the search; use --seed for another one\n", stderr);
+			notice_note(FOR_CALLER("the scenario's `seed` does not change the search; use [[--seed]] for another one"));
 			return;
 		}
 	}
@@ -521,7 +525,7 @@ static int run_shared(const struct option_values *values, const char *const *arg
 		return search_worst(values, arguments[0], &request, shared);
 	}
 	if (values[OPTION_LIARS].n + values[OPTION_LIES].n + values[OPTION_WITHOUT].n > 0) {
-		complain("--liars, --lies and --without need --worst KPI");
+		complain(FOR_CALLER("[[--liars]], [[--lies]] and [[--without]] need [[--worst KPI]]"));
 		return EXIT_USAGE;
 	}
 	struct scenario_file *file = scenario_given(arguments[0], &values[OPTION_SET], false);

@@ -1,6 +1,7 @@
 #include "explore_assumptions.h"
 
 #include "violation_files.h"
+#include "base/for_python.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -63,14 +64,14 @@ bool assumptions_can_be_broken(const struct scenario_file *file)
 	const struct assumptions *first = &scenario_point(file, 0)->assumes;
 	for (size_t point = 1; point < scenario_n_points(file); point++) {
 		if (!are_alike(first, &scenario_point(file, point)->assumes)) {
-			complain(
-				"--break-assumptions needs the same assumptions at all points of the sweep: search them one by one");
+			complain(FOR_CALLER(
+				"[[--break-assumptions|break_assumptions=True]] needs the same assumptions at all points of the sweep: search them one by one"));
 			return false;
 		}
 	}
 	if (!assumes_anything(first)) {
-		complain(
-			"--break-assumptions needs assumptions, but neither the protocol nor the scenario's `assumes` states any");
+		complain(FOR_CALLER(
+			"[[--break-assumptions|break_assumptions=True]] needs assumptions, but neither the protocol nor the scenario's `assumes` states any"));
 	}
 	return assumes_anything(first);
 }
@@ -81,7 +82,8 @@ static struct scenario_file *scenario_without(const struct broken_assumptions *b
 	const struct assumptions *assumes = &broken->result->assumes;
 	struct option_values sets = *broken->sets;
 	if (sets.n + 3 > OPTION_VALUES_MAX) {
-		complain("--break-assumptions allows at most %d uses of --set", OPTION_VALUES_MAX - 3);
+		complain(FOR_CALLER("[[--break-assumptions|break_assumptions=True]] allows at most %d uses of [[--set]]"),
+			OPTION_VALUES_MAX - 3);
 		return NULL;
 	}
 	char without[48], amnesia[48];

@@ -1,5 +1,6 @@
 #include "explore_gaps.h"
 
+#include "base/for_python.h"
 #include "base/json.h"
 #include "base/text.h"
 #include "protocols/questions.h"
@@ -64,7 +65,7 @@ static void print_sort(const struct explore_result *result, enum explore_gap_sor
 			n--;
 		}
 	}
-	puts(n == 0 ? "." : ", ...; `--json` lists all.");
+	puts(n == 0 ? "." : FOR_CALLER(", ...; `[[--json|json=True]]` lists all."));
 }
 
 /* The lists above it count only what the search can do. */

@@ -12,6 +12,7 @@
 #include "attacks/attack.h"
 #include "base/cleanup.h"
 #include "base/clock.h"
+#include "base/for_python.h"
 #include "scenarios/plugin_settings.h"
 
 #include <assert.h>
@@ -72,9 +73,11 @@ static bool knows_attacks(const struct option_values *without)
 		if (k == n) {
 			const char *nearest = nearest_name(without->values[i], names, n);
 			if (nearest != NULL) {
-				complain("--without: there is no attack '%s'; did you mean '%s'?", without->values[i], nearest);
+				complain(FOR_CALLER("[[--without]]: there is no attack '%s'; did you mean '%s'?"), without->values[i],
+					nearest);
 			} else {
-				complain("--without: there is no attack '%s'; `synod list attacks` lists all", without->values[i]);
+				complain(FOR_CALLER("[[--without]]: there is no attack '%s'; `[[synod list attacks]]` lists all"),
+					without->values[i]);
 			}
 			return false;
 		}
@@ -90,25 +93,28 @@ static bool prepare(struct worst *worst)
 	const char *name = kpi_called(options->kpi);
 	int kpi = kpi_find(&worst->schemas.kpis, name);
 	if (kpi < 0) {
-		complain("--worst: the runs of %s have no KPI `%s`; `synod list kpis` lists all", options->scenario, name);
+		complain(FOR_CALLER("[[--worst]]: the runs of %s have no KPI `%s`; `[[synod list kpis]]` lists all"),
+			scenario_title(options->scenario), name);
 		return false;
 	}
 	worst->request.kpi = worst->schemas.kpis.kpis[kpi];
 	worst->request.n_liars = options->n_liars > 0 ? (uint32_t)options->n_liars : (uint32_t)point->n_faulty;
 	if (worst->request.n_liars == 0) {
-		complain("this protocol tolerates no attackers, so --liars has no default: set it");
+		complain(FOR_CALLER("this protocol tolerates no attackers, so [[--liars]] has no default: set it"));
 		return false;
 	}
 	for (size_t p = 1; p < scenario_n_points(worst->file); p++) {
 		const struct scenario *other = scenario_point(worst->file, p);
 		if (options->n_liars == 0 && other->n_faulty != point->n_faulty) {
-			complain("the points of the sweep tolerate different numbers of attackers: choose one with --liars");
+			complain(FOR_CALLER(
+				"the points of the sweep tolerate different numbers of attackers: choose one with [[--liars]]"));
 			return false;
 		}
 		point = other->n_validators < point->n_validators ? other : point;
 	}
 	if (worst->request.n_liars >= point->n_validators) {
-		complain("--liars must be less than %" PRId64 ", the number of validators", point->n_validators);
+		complain(
+			FOR_CALLER("[[--liars]] must be less than %" PRId64 ", the number of validators"), point->n_validators);
 		return false;
 	}
 	struct figure_range lies = {0, 0};
@@ -120,8 +126,10 @@ static bool prepare(struct worst *worst)
 	if (options->lies != NULL && !offset &&
 		(!figure_range_parse(options->lies, &lies) || lies.unit[0] != '\0' || lies.low < 0 || lies.low > 1 ||
 			lies.high < 1)) {
-		complain("--lies takes the smallest and the largest false prediction as multiples of the honest one, such as "
-				 "0.5:2, or the largest offset, such as +-5, got '%s'",
+		complain(
+			FOR_CALLER(
+				"[[--lies]] takes the smallest and the largest false prediction as multiples of the honest one, such as "
+				"0.5:2, or the largest offset, such as +-5, got '%s'"),
 			options->lies);
 		return false;
 	}

@@ -2,6 +2,7 @@
 
 #include "base/cleanup.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "command.h"
 #include "modules/modules.h"
 #include "run/mpi_sweep.h"
@@ -71,13 +72,13 @@ static void open_journal(struct shared_search *search, const char *folder)
 	snprintf(search->path, sizeof(search->path), "%s/search-%016" PRIx64 ".journal", folder, search->identity);
 	search->journal = search->sharing.journal = fopen(search->path, "a+be");
 	if (search->journal == NULL) {
-		fprintf(stderr, "synod: note: %s: %s; an interrupted search will begin anew\n", search->path, strerror(errno));
+		notice_note("%s: %s; an interrupted search will begin anew", search->path, strerror(errno));
 		return;
 	}
 	uint64_t n_saved = sharing_saved_runs(search->journal);
 	if (n_saved > 0) {
-		fprintf(stderr, "synod: note: the interrupted search in %s continues; %" PRIu64 " run%s saved\n", folder,
-			n_saved, n_saved == 1 ? " was" : "s were");
+		notice_note("the interrupted search in %s continues; %" PRIu64 " run%s saved", folder, n_saved,
+			n_saved == 1 ? " was" : "s were");
 	}
 	watch_signals();
 }

@@ -3,6 +3,7 @@
 
 #include "base/file_digest.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/process.h"
 #include "base/marker_words.h"
 #include "base/text_ends.h"
@@ -219,7 +220,7 @@ static void draw(const struct shown *shown, bool of_graphs, const char *path, bo
 		fprintf(
 			listing, "  %s: %s\n", path, of_graphs ? "the validators' DAGs" : "its messages as a space-time diagram");
 	} else {
-		fprintf(stderr, "synod: note: %s is not drawn: %s\n", path, error.text);
+		notice_note("%s is not drawn: %s", path, error.text);
 	}
 }
 

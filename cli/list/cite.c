@@ -1,5 +1,6 @@
 /* synod cite: the references for a paper that uses a result. */
 #include "command.h"
+#include "base/notice.h"
 #include "modules/modules.h"
 #include "references.h"
 #include "source_root.h"
@@ -69,9 +70,9 @@ static int run(const struct option_values *values, const char *const *arguments,
 	scenario_uses_free(uses);
 	modules_print_references();
 	if (header->modules != NULL && modules_text() == NULL) {
-		fprintf(stderr,
-			"synod: note: %s was made with modules; load them with " MODULE_OPTION
-			" FILE.so for their references. Without them, a module's plugin gets the references of a built-in one of the same name\n",
+		notice_note(
+			"%s was made with modules; load them with " MODULE_OPTION
+			" FILE.so for their references. Without them, a module's plugin gets the references of a built-in one of the same name",
 			arguments[0]);
 	}
 	results_close(results);

@@ -1,6 +1,7 @@
 #include "module_notes.h"
 
 #include "archive/module_source.h"
+#include "base/notice.h"
 #include "base/system.h"
 #include "lab/hidden_kpis.h"
 #include "modules.h"
@@ -38,7 +39,7 @@ static struct note_record note_on_variables(const struct watched *one)
 
 static void warn(const struct note_record *note)
 {
-	fprintf(stderr, "synod: warning: %s\n", note->text);
+	notice_remark("warning: %s", note->text);
 }
 
 static void warn_of_variables(void)

@@ -4,6 +4,7 @@
 #include "base/file_digest.h"
 #include "base/library.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/own_keys.h"
 #include "base/param_kind.h"
 #include "base/system.h"
@@ -196,8 +197,7 @@ static bool add(
 		snprintf(added[n_added].what, sizeof(added->what), "%s %s", registry->sort, plugin->name);
 		added[n_added].module_i = n_paths;
 		if (module_with(added[n_added].what) == NULL && remove_named(registry, plugin->name)) {
-			fprintf(stderr, "synod: note: the %s `%s` of %s takes the place of the built-in one\n", registry->sort,
-				plugin->name, path);
+			notice_note("the %s `%s` of %s takes the place of the built-in one", registry->sort, plugin->name, path);
 		}
 		n_added++;
 	}

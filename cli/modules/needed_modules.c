@@ -1,6 +1,7 @@
 #include "needed_modules.h"
 #include "modules.h"
 
+#include "base/notice.h"
 #include "base/text_file.h"
 #include "scenarios/scenario.h"
 
@@ -72,9 +73,8 @@ void note_missing_module(const char *path)
 		n = (int)strlen(missing);
 	}
 	if (missing != NULL) {
-		fprintf(stderr,
-			"synod: note: the scenario ran with the module %.*s; without " MODULE_OPTION
-			" FILE.so, built-in plugins of the same names run in its place\n",
+		notice_note("the scenario ran with the module %.*s; without " MODULE_OPTION
+					" FILE.so, built-in plugins of the same names run in its place",
 			n, missing);
 	}
 	free(text);

@@ -3,6 +3,7 @@
 #include "argument_errors.h"
 #include "base/for_python.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/text.h"
 #include "base/text_ends.h"
 #include "base/text_split.h"
@@ -323,7 +324,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 		free(text);
 		text = like == NULL ? shipped_text(name) : NULL;
 		if (text != NULL) {
-			fprintf(stderr, "note: it is not a copy of the shipped scenario %s, which `--like %s` makes\n", name, name);
+			fprintf(stderr, "%sit is not a copy of the shipped scenario %s, which `--like %s` makes\n",
+				NOTICE_LABEL("note: ", NOTICE_NOTE, NULL), name, name);
 		}
 	}
 	free(account);

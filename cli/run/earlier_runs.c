@@ -11,6 +11,7 @@
 
 #include "base/file_digest.h"
 #include "base/for_python.h"
+#include "base/notice.h"
 #include "results/diff.h"
 #include "results/same_runs.h"
 #include "results/verdict.h"
@@ -36,8 +37,7 @@ static bool starts_programs(const struct scenario_file *file)
 void note_unchecked_files(const struct scenario_file *file)
 {
 	if (starts_programs(file)) {
-		fputs("synod: note: files that a program reads were not checked for changes, unless its `command` names them\n",
-			stderr);
+		notice_note("files that a program reads were not checked for changes, unless its `command` names them");
 	}
 }
 
@@ -113,7 +113,7 @@ void settle_earlier_result(const char *output, const char *saved)
 	} else if (is_superseded(saved, output)) {
 		unlink(saved);
 	} else {
-		fprintf(stderr, "synod: the earlier result differs from the new one, so it is saved as %s\n", saved);
+		notice_remark("the earlier result differs from the new one, so it is saved as %s", saved);
 	}
 }
 
@@ -161,8 +161,8 @@ static struct extension *open_extended(
 	}
 	refusal->other = true;
 	snprintf(refusal->text, sizeof(refusal->text),
-		"cannot write %.120s: %s; name another file%s, or replace it with --force", request->output, fit->cause,
-		fit->is_by_columns ? "" : REUSE_ADVICE);
+		FOR_CALLER("cannot write %.120s: %s; name another file%s, or replace it with [[--force|force=True]]"),
+		request->output, fit->cause, fit->is_by_columns ? "" : FOR_CALLER(REUSE_ADVICE));
 	extension_close(extension);
 	return NULL;
 }
@@ -202,12 +202,13 @@ static bool extend(const struct earlier_request *request, struct extension *exte
 	/* With programs, the journal has only some of the old runs, and settle_earlier_result protects them all. */
 	const bool drops_runs = n > 0 && !starts_programs(request->sweep.file) && has_surplus(request, journal, error);
 	if (drops_runs && extension_fit(extended)->is_search && scenario_search(request->sweep.file) != NULL) {
-		fprintf(stderr, "synod: the runs that only the earlier search needed are removed from %s\n", request->output);
+		notice_remark("the runs that only the earlier search needed are removed from %s", request->output);
 	} else if (drops_runs) {
 		error->other = true;
 		snprintf(error->text, sizeof(error->text),
-			"cannot write %.120s: it has runs that `until` or `search` would leave out; name another file" REUSE_ADVICE
-			", or replace it with --force",
+			FOR_CALLER(
+				"cannot write %.120s: it has runs that `until` or `search` would leave out; name another file" REUSE_ADVICE
+				", or replace it with [[--force|force=True]]"),
 			request->output);
 		return false;
 	}
@@ -250,9 +251,9 @@ static bool makes_way_for_extension(const struct earlier_request *request)
 	if (!changes_all || rename(request->output, saved) != 0) {
 		return false;
 	}
-	fprintf(stderr,
-		"synod: the new points change the default length or retransmissions of all points, so all are simulated again; the "
-		"earlier result is saved as %s\n",
+	notice_remark(
+		"the new points change the default length or retransmissions of all points, so all are simulated again; the "
+		"earlier result is saved as %s",
 		saved);
 	return true;
 }
@@ -280,7 +281,8 @@ static struct journal *open_beside(const struct earlier_request *request, bool *
 	/* An unfinished sweep beside another result was either started with --force or extends that result. */
 	const bool is_free = found == FOUND_NOTHING || results_begun(output);
 	if (found == FOUND_FOREIGN || !is_free) {
-		complain("%s%s", error->text, found == FOUND_UNREADABLE ? "; --force replaces it" : "");
+		complain(
+			"%s%s", error->text, found == FOUND_UNREADABLE ? FOR_CALLER("; [[--force|force=True]] replaces it") : "");
 		return NULL;
 	}
 	struct journal *journal = journal_open(
@@ -288,8 +290,7 @@ static struct journal *open_beside(const struct earlier_request *request, bool *
 	if (journal == NULL) {
 		complain("%s", error->text);
 	} else if (!journal_is_locked(journal)) {
-		fprintf(stderr, "synod: note: the file system of %s has no locks: make sure that no other synod writes there\n",
-			output);
+		notice_note("the file system of %s has no locks: make sure that no other synod writes there", output);
 	}
 	return journal;
 }
@@ -297,14 +298,14 @@ static struct journal *open_beside(const struct earlier_request *request, bool *
 static void tell_of_reuse(const char *path, const struct extension_fit *fit, int64_t n_copied)
 {
 	if (n_copied > 0) {
-		fprintf(stderr, "synod: %s: %lld of its %llu runs are reused%s%s\n", path, (long long)n_copied,
+		notice_remark("%s: %lld of its %llu runs are reused%s%s", path, (long long)n_copied,
 			(unsigned long long)fit->n_runs, fit->is_by_columns ? ", and not more, since " : "",
 			fit->is_by_columns ? fit->cause : "");
 		return;
 	}
 	const char *cause = fit->n_runs == 0 ? "it has none" : fit->cause;
-	fprintf(stderr, "synod: note: %sno run of %s is reused, since %s\n", PYTHON_CODE("not_reused"), path,
-		fit->n_fitting > 0 ? "its fitting runs have failed or are there already" : cause);
+	fprintf(stderr, "%sno run of %s is reused, since %s\n", NOTICE_LABEL("synod: note: ", NOTICE_NOTE, "not_reused"),
+		path, fit->n_fitting > 0 ? "its fitting runs have failed or are there already" : cause);
 }
 
 /* Without a journal, it only checks that the files can be read. One file is open at a time, since there may be many shards. */
@@ -331,17 +332,17 @@ static bool fill(
 	const uint64_t n_held = extends ? 0 : journal_count(journal);
 	if (extends && journal_count(journal) > 0) {
 		const unsigned long long n = journal_count(journal), n_all = n > request->n_needed ? n : request->n_needed;
-		fprintf(stderr, "synod: extending %s: %llu of %llu runs are reused\n", request->output, n, n_all);
+		notice_remark("extending %s: %llu of %llu runs are reused", request->output, n, n_all);
 	} else if (n_held > 0) {
-		fprintf(stderr, "synod: continuing %s: %llu of %llu runs are complete\n", request->output,
-			(unsigned long long)n_held, (unsigned long long)request->n_needed);
+		notice_remark("continuing %s: %llu of %llu runs are complete", request->output, (unsigned long long)n_held,
+			(unsigned long long)request->n_needed);
 	}
 	const uint64_t n_extended = extends ? journal_count(journal) : 0; /* none of these runs has started a program */
 	if (!reuse_all(request, journal, error)) {
 		return false;
 	}
 	if (journal_count(journal) > n_held && scenario_has_claims(request->sweep.file)) {
-		fputs("synod: if you chose a claim after seeing these runs, test it with another seed\n", stderr);
+		notice_remark("if you chose a claim after seeing these runs, test it with another seed");
 	}
 	if (journal_count(journal) > n_extended) {
 		note_unchecked_files(request->sweep.file);

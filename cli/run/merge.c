@@ -1,5 +1,6 @@
 /* `synod merge`: combines the shards of a sweep into the same result file as one run of the whole sweep. */
 #include "base/memory.h"
+#include "base/notice.h"
 #include "command.h"
 #include "earlier_runs.h"
 #include "modules/module_notes.h"
@@ -203,9 +204,8 @@ static bool read_sweep(struct merge *merge)
 		scenario_close(merge->file);
 		merge->file = NULL;
 	} else if (changed != NULL) {
-		fprintf(stderr,
-			"synod: note: %.*s has changed since the runs of %s. The runs stay as they are, but the notes on the whole "
-			"sweep may quote settings from the present file\n",
+		notice_note("%.*s has changed since the runs of %s. The runs stay as they are, but the notes on the whole "
+					"sweep may quote settings from the present file",
 			n, changed, merge->paths[0]);
 	}
 	return merge->file != NULL;
@@ -277,7 +277,8 @@ static uint64_t tell_missing(const struct merge *merge)
 		while (last + 1 < merge->n_runs && lacks(merge, last + 1)) {
 			last++;
 		}
-		fprintf(stderr, n == 0 ? "synod: no shard contains run %llu" : ", %llu", (unsigned long long)run);
+		fputs(n == 0 ? notice_label(NOTICE_REMARK) : "", stderr);
+		fprintf(stderr, n == 0 ? "no shard contains run %llu" : ", %llu", (unsigned long long)run);
 		if (last > run) {
 			fprintf(stderr, "-%llu", (unsigned long long)last);
 		}

@@ -3,6 +3,7 @@
 #include "base/child.h"
 #include "base/library.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/process.h"
 #include "base/system.h"
 #include "protocols/protocol.h"
@@ -108,9 +109,7 @@ static void *explain_wait(void *pipe_end)
 {
 	struct pollfd closed = {.fd = *(const int *)pipe_end, .events = POLLIN};
 	if (poll(&closed, 1, SILENT_WAIT_MS) == 0) {
-		fputs("synod: note: this MPI rank waits for all others to start synod; if they never do, " SEPARATE_TASKS_ADVICE
-			  "\n",
-			stderr);
+		notice_note("this MPI rank waits for all others to start synod; if they never do, " SEPARATE_TASKS_ADVICE);
 	}
 	return NULL;
 }

@@ -2,6 +2,7 @@
 
 #include "base/facts.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/spelling.h"
 #include "base/text.h"
 #include "scenarios/as_data.h"
@@ -63,8 +64,9 @@ static void tell_violation(struct progress *progress, const struct run_all_progr
 	if (now->violation != NULL && !progress->told_violation && !progress->quiet &&
 		now->elapsed_s >= VIOLATION_AFTER_S && now->n_done < now->n_runs) {
 		progress->told_violation = true;
-		fprintf(stderr, "%ssynod: %s; the simulation goes on%s\n", progress->is_terminal ? "\r\033[K" : "",
-			now->violation, now->n_runs > 1 ? ", and runs do not end in the order of their numbers" : "");
+		fprintf(stderr, "%s%s%s; the simulation goes on%s\n", progress->is_terminal ? "\r\033[K" : "",
+			notice_label(NOTICE_REMARK), now->violation,
+			now->n_runs > 1 ? ", and runs do not end in the order of their numbers" : "");
 	}
 }
 
@@ -95,8 +97,8 @@ static void tell_advice(struct progress *progress, const struct run_all_progress
 	const struct scenario *scenario = scenario_point(file, estimate.costliest);
 	char time[32];
 	progress_format_time(time, estimate.left_s);
-	fprintf(stderr, "%ssynod: the remaining runs take %s %s; ", progress->is_terminal ? "\r\033[K" : "",
-		estimate.is_lower_bound ? "at least" : "about", time);
+	fprintf(stderr, "%s%sthe remaining runs take %s %s; ", progress->is_terminal ? "\r\033[K" : "",
+		notice_label(NOTICE_REMARK), estimate.is_lower_bound ? "at least" : "about", time);
 	for (size_t k = 0; k < scenario_n_swept(file); k++) {
 		fprintf(stderr, "%s%s %s%s", k == 0 ? "the costliest point so far is " : "",
 			key_spelled(scenario_swept_key(file, k)).text,
@@ -151,7 +153,7 @@ void progress_show(struct progress *progress, const struct run_all_progress *now
 	bool has_round;
 	const double done = describe(now, time_left_estimate(progress->left, now), text, &has_round);
 	if (!progress->is_terminal) {
-		fprintf(stderr, "synod: %s\n", text);
+		notice_remark("%s", text);
 		return;
 	}
 	char bar[BAR_WIDTH + 1];

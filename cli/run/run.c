@@ -3,6 +3,7 @@
 #include "base/cleanup.h"
 #include "base/facts.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/text.h"
 #include "base/for_python.h"
 #include "claims_of_result.h"
@@ -129,11 +130,12 @@ static FILE *notes_of(const struct job *job)
 	return job->form >= SUMMARY_JSON ? stderr : stdout;
 }
 
-/* The Python package has chosen the path itself, and does not show it. */
+/* The Python package has chosen the path itself, and would turn a line on standard error into a warning. */
 static void print_output_path(const struct job *job, const char *path, const char *remark)
 {
 	fputs(job->form <= SUMMARY_LONG ? "\n" : "", notes_of(job));
-	if (!is_for_python()) {
+	const bool is_known = notes_of(job) == stderr ? is_called_by_python() : is_for_python();
+	if (!is_known) {
 		fprintf(notes_of(job), "results: %s%s\n", path, remark);
 	}
 }
@@ -188,7 +190,7 @@ static int conclude(const struct summary *summary, const char *output, const str
 	}
 	enum summary_alarm alarm = summary_alarm(summary, stderr);
 	if (alarm != SUMMARY_FINE && output != NULL && !temporary_has(output)) {
-		fputs("synod: `synod show ", stderr);
+		fprintf(stderr, "%s`synod show ", notice_label(NOTICE_REMARK));
 		text_print_shell(stderr, output);
 		fputs("` describes each run and how to reproduce it\n", stderr);
 	}
@@ -254,8 +256,9 @@ static void tell_of_kept(uint64_t n_done, uint64_t n_runs, const char *output, b
 	if (run_file_request()->force) {
 		return; /* the user's command always begins this sweep anew */
 	}
-	fprintf(stderr, "synod: %llu of %llu runs are saved in %s.journal; run the same command %s to continue\n",
-		(unsigned long long)n_done, (unsigned long long)n_runs, output, force ? "without --force" : "again");
+	notice_remark("%llu of %llu runs are saved in %s.journal; run the same command %s to continue",
+		(unsigned long long)n_done, (unsigned long long)n_runs, output,
+		force ? FOR_CALLER("without [[--force|force=True]]") : "again");
 }
 
 /* Opens the journal of the sweep, in a file or in memory. Returns the exit status, or -1 to continue. */
@@ -357,8 +360,7 @@ static void tell_of_size(const struct job *job)
 	struct stat status;
 	if (!job->header->compress && !temporary_has(job->output) && stat(job->output, &status) == 0 &&
 		status.st_size >= LARGE_FILE_BYTES) {
-		fprintf(stderr,
-			"synod: %s has %.1f MB: `compress: on` in the scenario makes such a file several times smaller\n",
+		notice_remark("%s has %.1f MB: `compress: on` in the scenario makes such a file several times smaller",
 			job->output, (double)status.st_size / 1e6);
 	}
 }
@@ -430,7 +432,7 @@ static int sweep(const struct option_values *values, const struct job *job, stru
 	uint64_t n_done = journal_count(journal);
 	if (outcome == RUN_ALL_INTERRUPTED) {
 		journal_close(journal);
-		fprintf(stderr, "synod: interrupted\n");
+		notice_remark("interrupted");
 		if (output != NULL && !temporary_has(output)) {
 			tell_of_kept(n_done, job->n_needed, output, values[OPTION_FORCE].n > 0);
 		}
@@ -563,8 +565,7 @@ static int execute(const struct option_values *values, const struct scenario_fil
 	bool restarted = restart_found(&restart);
 	if (restarted) {
 		dead = (struct run_all_crashed){restart.run, restart.reason};
-		fprintf(stderr, "synod: run %llu crashed: %s; the other runs continue\n", (unsigned long long)dead.run,
-			dead.reason);
+		notice_remark("run %llu crashed: %s; the other runs continue", (unsigned long long)dead.run, dead.reason);
 	}
 	char *settings = is_compared ? settings_write(settings_for_file(file)) : NULL;
 	header.settings = settings;

@@ -5,6 +5,7 @@
 
 #include "engine/gossip.h"
 #include "sim/message_format.h"
+#include "base/for_python.h"
 #include "base/marker_words.h"
 
 #define KINDS 256
@@ -52,7 +53,9 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 	}
 	if (kind == KINDS) {
 		return fault_refuse("field", param, error,
-			"is \"%.40s\", which no message of the protocol has; `synod list PROTOCOL` shows the fields", fault->field);
+			FOR_CALLER(
+				"is \"%.40s\", which no message of the protocol has; `[[synod list PROTOCOL]]` shows the fields"),
+			fault->field);
 	}
 	return fault_finish_nodes(&fault->nodes, "nodes", param, error) &&
 		fault_finish_window(settings, shape, param, error);

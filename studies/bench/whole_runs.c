@@ -2,6 +2,7 @@
 #include "measure.h"
 
 #include "base/child.h"
+#include "base/notice.h"
 #include "base/system.h"
 #include "studies/run_all.h"
 #include "scenarios/scenario.h"
@@ -49,7 +50,7 @@ static bool run_and_report(const char *text, int to)
 		char error[256];
 		ran = run_one(&request, &blocks, &summary, error);
 		if (!ran) {
-			fprintf(stderr, "synod: %s\n", error);
+			notice_remark("%s", error);
 			break;
 		}
 		all.messages += kpi_of(&summary, "messages") + kpi_of(&summary, "client_messages");

@@ -6,6 +6,7 @@
 #include "workloads/rewards.h"
 #include "workloads/rule_context.h"
 #include "base/marker_words.h"
+#include "base/notice.h"
 #include "base/text_ends.h"
 
 #include <math.h>
@@ -60,7 +61,7 @@ static bool read_merits(const struct evaluation *it, bool uses_quality, struct t
 			no_column ? "; or give the scores directly, in a column `score`" : "");
 	}
 	if (note[0] != '\0') {
-		fprintf(it->input->notes, "synod: note: %s\n", note);
+		fprintf(it->input->notes, "%s%s\n", notice_label(NOTICE_NOTE), note);
 	}
 	for (uint32_t i = 0; i < table->n_rows; i++) {
 		struct contribution contribution = contribution_of_row(settings, i);

@@ -2,6 +2,8 @@
  * in settings beyond the rows. The setting in which they differ most tells them apart. */
 #include "fitting.h"
 
+#include "base/for_python.h"
+
 #include <assert.h>
 #include <math.h>
 #include <stdarg.h>
@@ -172,7 +174,9 @@ static bool advise_alone(struct fit *fit, size_t key)
 	} else if (is_rough) {
 		advise(fit, "The rows determine `%s` only roughly: from %s to %s.", own->path, low.text, high.text);
 	} else if (own->ends[0].is_open || own->ends[1].is_open) {
-		advise(fit, "`%s` is at the end of the searched values, %s to %s. `--fit %s=LOW:HIGH` sets other ones.",
+		advise(fit,
+			FOR_CALLER(
+				"`%s` is at the end of the searched values, %s to %s. `[[--fit |fit={\"]]%s[[=LOW:HIGH|\": (LOW, HIGH)}]]` sets other ones."),
 			own->path, key_text(fit, key, own->least).text, key_text(fit, key, own->most).text, own->path);
 	}
 	return is_rough || own->is_unseen;
@@ -192,8 +196,9 @@ static void advise_on_tails(struct fit *fit, struct row_set set)
 		}
 		if (n > 0 && 2 * n_low >= n) {
 			advise(fit,
-				"The simulated `%s` is too low, which can distort the fit of the other KPIs. A long tail needs a cause in the "
-				"scenario, such as a `network.latency` that varies. Add one, or choose the other KPIs with --kpi.",
+				FOR_CALLER(
+					"The simulated `%s` is too low, which can distort the fit of the other KPIs. A long tail needs a cause in the "
+					"scenario, such as a `network.latency` that varies. Add one, or choose the other KPIs with [[--kpi]]."),
 				name);
 			return;
 		}

@@ -1,6 +1,7 @@
 /* The order of a fit's steps: the best values, their ranges, the fits that leave out rows, and the runs for the report. */
 #include "fitting.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "scenarios/bundles.h"
 #include "workloads/models.h"
@@ -189,8 +190,9 @@ static bool check_values(const struct fit *fit, struct row_set set)
 		}
 		if (lacking != NULL && !has_value) {
 			return table_input_fail(fit->request.table,
-				"no run has a value of `%s`, with any of the values that were tried (%s); see `synod list %s`, or choose "
-				"other KPIs with --kpi",
+				FOR_CALLER(
+					"no run has a value of `%s`, with any of the values that were tried (%s); see `[[synod list %s]]`, or choose "
+					"other KPIs with [[--kpi]]"),
 				fit->kpis[kpi].kpi->name, lacking->reason == NULL ? "the runs completed" : lacking->reason,
 				fit->kpis[kpi].kpi->name);
 		}

@@ -1,6 +1,7 @@
 /* Reads the options that choose the fitted rows and keys, and the values among which each key is searched. */
 #include "fitting.h"
 
+#include "base/for_python.h"
 #include "base/param_kind.h"
 #include "base/text.h"
 #include "scenarios/as_data.h"
@@ -36,8 +37,8 @@ static bool choose_span(struct fit *fit, const char *span)
 	const unsigned long last = *end == '-' ? strtoul(end + 1, &end, 10) : first;
 	if (*end != '\0' || first < 1 || first > last || last > fit->n_table_rows) {
 		return table_input_fail(fit->request.table,
-			"--rows takes `all`, or numbers of rows from 1 to %zu, as in 1,3,5-7; got '%s'", fit->n_table_rows,
-			excerpt(span).text);
+			FOR_CALLER("[[--rows]] takes `all`, or numbers of rows from 1 to %zu, as in 1,3,5-7; got '%s'"),
+			fit->n_table_rows, excerpt(span).text);
 	}
 	for (size_t row = first - 1; row < last; row++) {
 		if (first == last && !fit->rows[row].is_measured) {
@@ -53,7 +54,8 @@ bool fitted_rows_choose(struct fit *fit)
 {
 	const char *list = fit->request.rows;
 	if (fit->request.keys == NULL) {
-		return list == NULL || table_input_fail(fit->request.table, "--rows chooses the rows of a fit: add --fit KEY");
+		return list == NULL ||
+			table_input_fail(fit->request.table, FOR_CALLER("[[--rows]] chooses the rows of a fit: add [[--fit KEY]]"));
 	}
 	const bool all = list == NULL || strcmp(list, "all") == 0;
 	for (const char *span; !all && (span = list_take(&fit->arena, &list)) != NULL;) {
@@ -79,10 +81,11 @@ static bool refuse_key(struct fit *fit, const char *path)
 	scenario_close(scenario_variant(fit->request.file, 0, &change, 1, diagnostics));
 	const char *unknown = diagnostics_text_of_code(diagnostics, "unknown_key");
 	if (unknown != NULL) {
-		table_input_fail(fit->request.table, "--fit: %s", unknown);
+		table_input_fail(fit->request.table, FOR_CALLER("[[--fit]]: %s"), unknown);
 	} else {
 		table_input_fail(fit->request.table,
-			"--fit: `%s` is not a key with one number in this scenario; `synod check` prints all keys with their values",
+			FOR_CALLER(
+				"[[--fit]]: `%s` is not a key with one number in this scenario; `synod check` prints all keys with their values"),
 			excerpt(path).text);
 	}
 	diagnostics_destroy(diagnostics);
@@ -163,7 +166,7 @@ static bool check_unused(const struct fit *fit, const char *path)
 {
 	for (size_t key = 0; key < fit->n_keys; key++) {
 		if (strcmp(fit->keys[key].path, path) == 0) {
-			return table_input_fail(fit->request.table, "--fit names `%s` twice", excerpt(path).text);
+			return table_input_fail(fit->request.table, FOR_CALLER("[[--fit]] names `%s` twice"), excerpt(path).text);
 		}
 	}
 	for (size_t column = 0; column < fit->n_columns; column++) {
@@ -190,20 +193,22 @@ static bool read_key(struct fit *fit, char *item)
 	}
 	if (key.given.is_by_validator) {
 		return table_input_fail(
-			table, "--fit: `%s` has a value for each validator; give it a single value first", item);
+			table, FOR_CALLER("[[--fit]]: `%s` has a value for each validator; give it a single value first"), item);
 	}
 	if (range != NULL && !read_search(fit, &key, range)) {
 		return false;
 	}
 	if (range == NULL && !choose_search(&key)) {
-		return table_input_fail(
-			table, "--fit: `%s` has no value to begin with; set one, or write --fit %s=LOW:HIGH", item, item);
+		return table_input_fail(table,
+			FOR_CALLER(
+				"[[--fit]]: `%s` has no value to begin with; set one, or write [[--fit |fit={\"]]%s[[=LOW:HIGH|\": (LOW, HIGH)}]]"),
+			item, item);
 	}
 	const bool is_whole = param_kinds[key.given.param->kind].storage == STORED_INTEGER;
 	key.least = fmax(fmax(is_whole ? ceil(key.least) : key.least, key.given.least), is_whole);
 	key.most = fmin(key.most, key.given.most);
 	if (key.least >= key.most) {
-		return table_input_fail(table, "--fit: these values are outside the range of `%s`", item);
+		return table_input_fail(table, FOR_CALLER("[[--fit]]: these values are outside the range of `%s`"), item);
 	}
 	key.start = fmin(fmax(key.given.value, key.least), key.most);
 	fit->keys[fit->n_keys++] = key;
@@ -230,8 +235,9 @@ static bool check_sweep(const struct fit *fit)
 		}
 		if (n_set < fit->n_table_rows && scenario_n_points(file) > 1) {
 			return table_input_fail(fit->request.table,
-				"the scenario sweeps `%s`, and the table does not give it in each row: add this column, or remove the sweep "
-				"with --set sweep=none --set zip=none",
+				FOR_CALLER(
+					"the scenario sweeps `%s`, and the table does not give it in each row: add this column, or remove the sweep "
+					"with [[--set sweep=none --set zip=none|set={\"sweep\": None, \"zip\": None}]]"),
 				path);
 		}
 	}
@@ -243,15 +249,15 @@ bool fitted_keys_read(struct fit *fit)
 	const char *list = fit->request.keys;
 	for (char *item; list != NULL && (item = list_take(&fit->arena, &list)) != NULL;) {
 		if (fit->n_keys == FIT_KEYS_MAX) {
-			return table_input_fail(fit->request.table, "--fit takes at most %d keys", FIT_KEYS_MAX);
+			return table_input_fail(fit->request.table, FOR_CALLER("[[--fit]] takes at most %d keys"), FIT_KEYS_MAX);
 		}
 		if (!read_key(fit, item)) {
 			return false;
 		}
 	}
 	if (list != NULL && fit->n_keys == 0) {
-		return table_input_fail(
-			fit->request.table, "--fit needs keys, such as node.receive_per_mb,network.transport.window");
+		return table_input_fail(fit->request.table,
+			FOR_CALLER("[[--fit]] needs keys, such as node.receive_per_mb,network.transport.window"));
 	}
 	return check_sweep(fit);
 }

@@ -1,6 +1,7 @@
 /* The result of a fit for people, as JSON, and as a scenario. An error is the simulated value divided by the measured one, minus 1. */
 #include "fitting.h"
 
+#include "base/for_python.h"
 #include "base/json.h"
 #include "base/memory.h"
 #include "base/param_kind.h"
@@ -319,7 +320,8 @@ static void print_prediction_remarks(const struct fit *fit, FILE *out)
 				"\nThe predictions of `%s` have no range. A range needs the errors of %d different rows that were left "
 				"out, and there %s %zu. Measure more rows%s.\n",
 				fit->kpis[kpi].kpi->name, LEFT_OUT_LEAST, n == 1 ? "is" : "are", n,
-				fit->request.rows != NULL ? ", or remove --rows, so that each row is left out once" : "");
+				fit->request.rows != NULL ? FOR_CALLER(", or remove [[--rows]], so that each row is left out once")
+										  : "");
 		}
 	}
 	if (has_ranges && !has_spare_values(fit)) {

@@ -1,6 +1,7 @@
 /* Chooses the columns that hold the times of a table, and sorts the rows if these columns need it. */
 #include "study.h"
 
+#include "base/for_python.h"
 #include "base/text.h"
 #include "tables/cells.h"
 #include "tables/take_columns.h"
@@ -83,8 +84,9 @@ static bool has_joint_reports(struct study *study)
 		return true;
 	}
 	study_refuse(study,
-		"%s: the %zu reports have %zu different times, so a scorer could rarely compare two of them. To join the reports "
-		"of each period, add the time between a source's reports, as in --set workload.window=5min",
+		FOR_CALLER(
+			"%s: the %zu reports have %zu different times, so a scorer could rarely compare two of them. To join the reports "
+			"of each period, add the time between a source's reports, as in [[--set workload.window=5min]]"),
 		study->data, outline->n_reports, outline->n_items);
 	return false;
 }

@@ -3,6 +3,7 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "base/notice.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -165,7 +166,7 @@ static void record_crash(struct dispatcher *dispatcher, unsigned worker, const u
 		.point = run / dispatcher->n_replications,
 		.replication = run % dispatcher->n_replications};
 	const char *reason = (const char *)bytes + sizeof(run);
-	fprintf(stderr, "synod: run %llu crashed: %s; the other runs continue\n", (unsigned long long)run, reason);
+	notice_remark("run %llu crashed: %s; the other runs continue", (unsigned long long)run, reason);
 	struct run_blocks blocks = {0};
 	struct run_summary summary;
 	struct results_error error = {0};

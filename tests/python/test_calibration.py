@@ -35,7 +35,7 @@ class Calibration(Case):
 
     def test_messages_name_the_frame_and_the_keywords(self):
         frame = pandas.DataFrame({"validators": [4], "site": ["north"], "latency_mean_s": [.1]})
-        with self.assertWarnsRegex(synod.Note, r"^DataFrame: left out.*`site`; names=\{COLUMN: KEY\}"):
+        with self.assertWarnsRegex(synod.Note, r"^DataFrame: left out.*`site`; names=\{.COLUMN.: .KEY.\}"):
             synod.calibrate(SMALL, frame, figure=False)
         with self.assertRaisesRegex(synod.Error, "^DataFrame: no column has a KPI"):
             synod.calibrate(SMALL, frame[["validators"]])

@@ -14,7 +14,6 @@ import numpy
 import pandas
 from sklearn.linear_model import Ridge
 from sklearn.preprocessing import StandardScaler
-from synod.messages import sentences
 
 NOISY = {**SMALL, "network": {"latency": {"kind": "uniform", "min": 0.01, "max": 0.02}}, "replications": 3}
 PARCELS = {**SMALL, "workload": "dimweight"}
@@ -88,11 +87,18 @@ class Notebooks(Case):
                 self.assertRegex(said, "(?s)" + wanted)
                 self.assertNotRegex(said, r"--[a-z]|synod-\w+/")
 
-    def test_the_first_label_tells_a_note_from_an_error(self):
-        said = "synod: note: a script says error: 1\n--set a=b: error: wrong\nnote: advice\n"
-        errors, notes = sentences(said, "/scratch")
-        self.assertEqual([one.text for one in notes], ["a script says error: 1"])
-        self.assertEqual([one.text for one in errors], ["wrong", "note: advice"])
+    def test_the_words_of_the_user_stay_as_they_are(self):
+        result = synod.run(NOISY, sweep={"validators": [4, 7]})
+        for words in "a --force b", "see --kpi mae", "x: note: y", "`synod list kpis`", "[[--kpi]]":
+            with self.subTest(words):
+                self.assertRaisesRegex(synod.Error, "^unknown key `" + re.escape(words), synod.run, {words: 1, **SMALL})
+                self.assertRaisesRegex(synod.Error, "^font= .*" + re.escape(words), result.plot, font=words + "\\")
+                self.assertIn(words, str(synod.run(SMALL, zip={"case": [words, "b"], "validators": [4, 7]})))
+
+    def test_a_call_gets_the_words_of_the_command_line(self):
+        result = synod.run(NOISY, sweep={"validators": [4, 7]})
+        self.assertRaisesRegex(synod.Error, r'^use kpi= .*synod\.call\("list", "kpis"\)', result.stats)
+        self.assertRaisesRegex(synod.Error, "^use --kpi .*`synod list kpis`", synod.call, "stats", result)
 
     def test_an_error_begins_with_its_cause(self):
         with self.assertRaisesRegex(synod.Error, "^unknown key `bach`\nnote: known here.*\nnote: `PBFT` is read as"):

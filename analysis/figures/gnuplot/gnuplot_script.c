@@ -10,6 +10,7 @@
 #include "figures/layout/user_axes.h"
 
 #include "base/cleanup.h"
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "figures/layout/tic_step.h"
 
@@ -338,7 +339,7 @@ static bool set_height(
 		error->other = true;
 		return FAILURE(error, "this figure of kind `%s` needs a height of at least %.1f cm%s",
 			plot->request->drawn_kind, ceil(plot->height / 7.2 * 2.54 + 1e-6) / 10,
-			n_title + n_caption > 0 ? "; `--title none` and `--note none` make it lower" : "");
+			n_title + n_caption > 0 ? FOR_CALLER("; `[[--title none]]` and `[[--note none]]` make it lower") : "");
 	}
 	for (int i = 0; i < 2;
 		 i++) { /* a higher panel may save a line of its label, and with it one of the names along x */
@@ -746,8 +747,9 @@ static void write_commands(struct plot *plot)
 		fputs(plot->commands, plot->script);
 	} else if (write_without_missing_glyphs(plot->commands, plot->script) && request->log != NULL) {
 		fprintf(request->log,
-			"Note: no installed font has some characters of the figure %s, so PNG and PDF show `?` for them. Install a font "
-			"that has them, such as Noto, use SVG, or give other names with --names.\n",
+			FOR_CALLER(
+				"[[Note: |]]no installed font has some characters of the figure %s, so PNG and PDF show `?` for them. Install a font "
+				"that has them, such as Noto, use SVG, or give other names with [[--names]].\n"),
 			plot->name);
 	}
 	free(plot->commands);
@@ -778,8 +780,9 @@ bool plot_end(struct plot *plot, struct results_error *error)
 	char script[256];
 	snprintf(script, sizeof(script), "%.250s.gp", plot->name);
 	if (whole && plot->height > HEIGHT_MAX_PT && plot->request->height_pt == 0 && plot->request->log != NULL) {
-		fprintf(plot->request->log, "The figure %s is %.0f cm high, more than a page: select runs with --where%s.\n",
-			plot->name, plot->height / 72 * 2.54, plot->stacked ? ", or use --width page" : "");
+		fprintf(plot->request->log,
+			FOR_CALLER("The figure %s is %.0f cm high, more than a page: select runs with [[--where]]%s.\n"),
+			plot->name, plot->height / 72 * 2.54, plot->stacked ? FOR_CALLER(", or use [[--width page]]") : "");
 	}
 	bool drawn = whole && draw(plot, script, error);
 	if (lock >= 0) {

@@ -2,6 +2,7 @@
 
 #include "base/child.h"
 #include "base/cleanup.h"
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/system.h"
 #include "base/unicode.h"
@@ -64,7 +65,8 @@ void say_missing_font(const char *font, FILE *log)
 		}
 		if (!cell_is_one_of(font, found)) {
 			fprintf(log,
-				"Note: the font `%s` is not installed, so PNG and PDF use `%.*s`; `fc-list : family` lists all fonts.\n",
+				FOR_CALLER(
+					"[[Note: |]]the font `%s` is not installed, so PNG and PDF use `%.*s`; `fc-list : family` lists all fonts.\n"),
 				font, (int)strcspn(found, "|"), found);
 		}
 	}

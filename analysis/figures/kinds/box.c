@@ -1,4 +1,5 @@
 /* box: the distribution of one KPI over replications, a box for each group. violin: the same with its density. */
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/note_list.h"
 #include "figures/figure_job.h"
@@ -383,7 +384,8 @@ static enum figure_outcome boxes_draw(
 	const struct axis *axes = boxes->layout.axes, *x = &axes[AXIS_X], *panels = &axes[AXIS_PANEL];
 	choose_range_if_all_unbounded(boxes);
 	if (boxes->least > boxes->largest) {
-		return job_refuse(error, "no replication has a value in all averaged settings: select one with --where");
+		return job_refuse(
+			error, FOR_CALLER("no replication has a value in all averaged settings: select one with [[--where]]"));
 	}
 	if (boxes->log_y && boxes->least <= 0) {
 		return job_refuse(error, "a logarithmic axis cannot show values of 0 or less");
@@ -492,7 +494,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	const char *kpi = job->request->kpi != NULL ? job->request->kpi : default_kpi(job);
 	struct boxes boxes = {.violins = job->kind == &figure_violin};
 	if (boxes.violins && job->request->kind == NULL) {
-		return job_refuse(error, "similar to `box`; --kind violin draws it");
+		return job_refuse(error, FOR_CALLER("similar to `box`; [[--kind violin]] draws it"));
 	}
 	boxes.kpi = job_kpi(job, kpi);
 	if (boxes.kpi == NULL) {

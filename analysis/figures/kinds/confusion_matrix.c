@@ -3,6 +3,7 @@
 #include "figures/figure_job.h"
 #include "figures/layout/text_width.h"
 
+#include "base/for_python.h"
 #include "base/sort_order.h"
 #include "results/names.h"
 #include "tables/classes.h"
@@ -151,7 +152,8 @@ static enum figure_outcome draw_page(struct matrices *all, const struct figure_j
 	layout_fill(layout, AXIS_PANEL, SIZE_MAX);
 	layout_finish(layout);
 	if (panels->n > PANELS_SHOWN) {
-		return job_refuse(error, "the figure would have more than 12 matrices: use fewer runs (--where KEY=VALUE)");
+		return job_refuse(
+			error, FOR_CALLER("the figure would have more than 12 matrices: use fewer runs ([[--where KEY=VALUE]])"));
 	}
 	layout_show(layout, all->macro_f1);
 	for (size_t i = 0; i < n * n; i++) {

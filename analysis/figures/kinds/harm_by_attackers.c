@@ -1,6 +1,7 @@
 /* severity: corrupted decisions and unsafe runs against the number of attackers, with the f of each protocol if it
  * bounds these attackers. */
 #include "figures/layout/curves.h"
+#include "base/for_python.h"
 #include "base/sort_order.h"
 #include "figures/layout/fault_bounds.h"
 #include "runs/attacker_counts.h"
@@ -229,8 +230,9 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	struct severity severity = {.attackers = job_kpi(job, "attackers"), .curves = job->curves};
 	severity.curves->counts_attackers = true;
 	if (severity.attackers == NULL || !read_kpis(&severity, job)) {
-		return job_refuse(
-			error, "the file has no number of attackers, or no value of corruption_rate (--kpi chooses another KPI)");
+		return job_refuse(error,
+			FOR_CALLER(
+				"the file has no number of attackers, or no value of corruption_rate ([[--kpi]] chooses another KPI)"));
 	}
 	if (!choose_attack(job->curves, error)) {
 		return FIGURE_NOTHING;

@@ -2,6 +2,7 @@
  * Without --kpi, the success of a backdoor gets a second map. */
 #include "figures/figure_job.h"
 
+#include "base/for_python.h"
 #include "base/note_list.h"
 #include "figures/sweep_subjects.h"
 #include "figures/layout/text_width.h"
@@ -98,7 +99,8 @@ static bool assign_keys(struct heat *heat, size_t n, const struct figure_job *jo
 		layout_show(layout, heat[i].kpi);
 	}
 	if (layout->axes[AXIS_X].n * layout->axes[AXIS_COLOUR].n > CELLS_MAX) {
-		return FAILURE(error, "the figure would have more than 1000 cells: use fewer runs (--where KEY=VALUE)");
+		return FAILURE(
+			error, FOR_CALLER("the figure would have more than 1000 cells: use fewer runs ([[--where KEY=VALUE]])"));
 	}
 	return true;
 }
@@ -311,7 +313,7 @@ static enum figure_outcome draw_heat(struct heat *heat, size_t n, struct figure_
 	}
 	if (isinf(heat->low)) {
 		snprintf(error->text, sizeof(error->text),
-			"the worst setting of each cell has no value: select settings with --where");
+			FOR_CALLER("the worst setting of each cell has no value: select settings with [[--where]]"));
 		return FIGURE_NOTHING;
 	}
 	for (size_t j = 0; j < y->n; j++) {
@@ -374,14 +376,16 @@ static bool title_fits(const struct heat *heat, const struct figure_job *job, st
 		fits |= stated_unit(job->frame->factors[f].label, stated.unit).fit == UNIT_FITS;
 	}
 	return fits ||
-		FAILURE(error, "--title says `%s`, but the cells show the %s", stated.unit, heat->kpi->quantity.axis);
+		FAILURE(error, FOR_CALLER("[[--title]] says `%s`, but the cells show the %s"), stated.unit,
+			heat->kpi->quantity.axis);
 }
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
 	const char *kpi = job_main_kpi(job);
 	if (job->request->kind == NULL && job->request->kpi == NULL && strcmp(kpi, "latency_mean_s") == 0) {
-		return job_refuse(error, "no run has a value of corruption_rate, accuracy or loss; --kpi chooses another KPI");
+		return job_refuse(error,
+			FOR_CALLER("no run has a value of corruption_rate, accuracy or loss; [[--kpi]] chooses another KPI"));
 	}
 	struct layout layout = {0};
 	struct heat maps[MAPS_MAX] = {{job_kpi(job, kpi), &layout}, {NULL, &layout}};

@@ -1,5 +1,6 @@
 /* influence: the sampled keys in the order of their influence on a KPI, a panel for each setting of the other keys. */
 #include "figures/figure_job.h"
+#include "base/for_python.h"
 #include "statistics/influence.h"
 #include "figures/layout/text_width.h"
 
@@ -140,7 +141,8 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	enum figure_outcome outcome = FIGURE_NOTHING;
 	if (influence_init(&bars.influence, job->frame, job_sampled_kpi(job), error)) {
 		if (bars.influence.grouping.n_parts > PANELS_MAX) {
-			job_refuse(error, "the figure would have more than 12 panels: use fewer runs (--where KEY=VALUE)");
+			job_refuse(
+				error, FOR_CALLER("the figure would have more than 12 panels: use fewer runs ([[--where KEY=VALUE]])"));
 		} else if (job_colour_parts(job, &bars.influence.grouping, shown->values, &bars.layout, error)) {
 			outcome = draw_bars(&bars, &shown->quantity, job, error);
 		}

@@ -1,6 +1,7 @@
 /* line: one KPI against a swept key that is a number, a line for each group, the mean over replications and
  * its interval. Without --kpi, the KPIs that the sweep is about get further rows. */
 #include "figures/layout/curves.h"
+#include "base/for_python.h"
 #include "runs/study_keys.h"
 #include "figures/sweep_subjects.h"
 
@@ -39,7 +40,8 @@ static enum figure_outcome draw_curves(struct curves *curves, unsigned logarithm
 	}
 	if (log_x && low <= 0) {
 		return job_refuse(error,
-			"a logarithmic axis cannot show values of 0 or less: omit --log x, or exclude these values (--where)");
+			FOR_CALLER(
+				"a logarithmic axis cannot show values of 0 or less: omit [[--log x]], or exclude these values ([[--where]])"));
 	}
 	if (log_y && !isfinite(reach->positive)) {
 		return job_refuse(error, "a logarithmic axis needs a value above 0");

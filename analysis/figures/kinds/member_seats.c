@@ -2,6 +2,7 @@
  * The table has a list of all validators for each review or step, which holds until the next list. */
 #include "figures/figure_job.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "runs/study_keys.h"
 
@@ -273,7 +274,7 @@ static const char *choose_runs(struct seats *seats, const struct figure_job *job
 	layout_fill(layout, AXIS_PANEL, SIZE_MAX);
 	layout_finish(layout);
 	if (layout->axes[AXIS_PANEL].n > PANELS_MAX) {
-		return "each point needs a panel, and there are more than 12: select some with --where";
+		return "each point needs a panel, and there are more than 12: select some with [[--where]]";
 	}
 	for (int pass = 0; pass < 2; pass++) {
 		for (size_t row = job->frame->n_rows; row-- > 0;) {
@@ -300,7 +301,8 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	find_runs(&seats, job, fingerprints);
 	layout_init(&seats.layout, job->frame, (const double *const[]){fingerprints}, 1, job_kept_keys(job));
 	const char *why = choose_runs(&seats, job);
-	const enum figure_outcome outcome = why != NULL ? job_refuse(error, why) : draw_page(&seats, job, error);
+	const enum figure_outcome outcome = why != NULL ? job_refuse(error, FOR_CALLER(why))
+													: draw_page(&seats, job, error);
 	layout_free(&seats.layout);
 	free(seats.runs);
 	return outcome;

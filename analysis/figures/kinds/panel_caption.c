@@ -2,6 +2,7 @@
 #include "panels.h"
 
 #include "analysis/caption_keys.h"
+#include "base/for_python.h"
 #include "base/memory.h"
 
 #include <ctype.h>
@@ -215,7 +216,8 @@ static void fill_in(const char *text, const struct panels *panels, const struct 
 			text_append(out, size, "{%s}", key);
 			if (job->request->log != NULL) {
 				fprintf(job->request->log,
-					"The caption keeps `{%s}`, since it is not a key that has the same value in all runs; --note replaces the caption.\n",
+					FOR_CALLER(
+						"The caption keeps `{%s}`, since it is not a key that has the same value in all runs; [[--note]] replaces the caption.\n"),
 					key);
 			}
 		}

@@ -2,6 +2,8 @@
  * knee of each curve. */
 #include "figures/layout/curves.h"
 
+#include "base/for_python.h"
+
 #include <math.h>
 #include <string.h>
 
@@ -192,8 +194,9 @@ static bool choose_rate(struct pareto *pareto, struct results_error *error)
 	const char *key = found ? job->frame->factors[curves->x].key : "";
 	if (found && job->request->kind == NULL && strncmp(key, "workload.", 9) != 0 && strncmp(key, "protocol.", 9) != 0) {
 		return FAILURE(error,
-			"neither the load nor a setting of the protocol is swept; --kind pareto draws the figure along other swept "
-			"numbers");
+			FOR_CALLER(
+				"neither the load nor a setting of the protocol is swept; [[--kind pareto]] draws the figure along other swept "
+				"numbers"));
 	}
 	pareto->by_rate = found && strcmp(job->frame->factors[curves->x].key, "workload.arrivals.rate") == 0;
 	return found;

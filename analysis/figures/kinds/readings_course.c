@@ -1,5 +1,6 @@
 /* readings: the course of one run of `readings`, with the truth, the range of honest reports, the false reports and the decisions.
  * Each group has a panel with its first run, since a mean over runs would hide what happened in each. */
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "figures/layout/fault_windows.h"
 #include "figures/figure_job.h"
@@ -168,7 +169,8 @@ static enum figure_outcome choose_runs(struct course *course, struct results_err
 	layout_finish(layout);
 	const struct axis *panels = &layout->axes[AXIS_PANEL];
 	if (panels->n > PANELS_MAX) {
-		return job_refuse(error, "each point needs a panel, and there are more than 12: select some with --where");
+		return job_refuse(
+			error, FOR_CALLER("each point needs a panel, and there are more than 12: select some with [[--where]]"));
 	}
 	course->honest = course->all = (struct figure_range){INFINITY, -INFINITY};
 	for (size_t p = 0; p < panels->n; p++) {

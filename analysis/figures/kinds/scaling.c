@@ -1,6 +1,7 @@
 /* scaling: the growth of a KPI with a swept number. Both axes are logarithmic, so that a power law is a straight line. The
  * legend has the exponent of each group. */
 #include "figures/layout/curves.h"
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "statistics/estimates.h"
 #include "statistics/power_law.h"
@@ -90,7 +91,8 @@ static enum figure_outcome draw_curves(struct curves *curves, struct results_err
 	}
 	const double low = curves->all->points[0].x, high = curves->all->points[curves->all->n - 1].x;
 	if (low <= 0 || !isfinite(curves->reach[0].positive)) {
-		return job_refuse(error, "logarithmic axes cannot show values of 0 or less: exclude them (--where)");
+		return job_refuse(
+			error, FOR_CALLER("logarithmic axes cannot show values of 0 or less: exclude them ([[--where]])"));
 	}
 	curves_caption(curves, "Curves are means over", NULL);
 	say_exponents(curves, law);

@@ -1,5 +1,6 @@
 /* limit: the runs of a search, with the limit of each setting. A search of the load shows the KPI against the throughput, and
  * any other search against its key. */
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "figures/figure_job.h"
 #include "statistics/search_limits.h"
@@ -333,8 +334,9 @@ static bool read_runs(struct limit_figure *figure, const struct figure_job *job,
 	const char *own = is_load && condition->sign[0] == '\0' ? "latency_p99_s" : condition->name;
 	const char *kpi = job->request->kpi != NULL ? job->request->kpi : own;
 	if (job->request->x != NULL && strcmp(job->request->x, limits->search.key) != 0) {
-		return FAILURE(
-			error, "--x must be the searched key, `%.100s`; for another key, use --kind line", limits->search.key);
+		return FAILURE(error,
+			FOR_CALLER("[[--x]] must be the searched key, `%.100s`; for another key, use [[--kind line]]"),
+			limits->search.key);
 	}
 	const struct shown_kpi *y = job_kpi(job, kpi);
 	if (y == NULL) {

@@ -1,5 +1,6 @@
 /* series: windowed KPIs over time, a panel for each KPI, the mean over replications and its
  * interval. rounds: the same for the model after each round of training. */
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/note_list.h"
 #include "base/sort_order.h"
@@ -307,8 +308,8 @@ void series_note_few_points(const struct figure_job *job, size_t n_points)
 {
 	if (n_points < FEW_POINTS && job->request->log != NULL) {
 		fprintf(job->request->log,
-			"Note: the curves over time have at most %zu point%s. For more, run again with %s.\n", n_points,
-			n_points == 1 ? "" : "s", series_window_advice(job->frame));
+			FOR_CALLER("[[Note: |]]the curves over time have at most %zu point%s. For more, run again with %s.\n"),
+			n_points, n_points == 1 ? "" : "s", series_window_advice(job->frame));
 	}
 }
 

@@ -1,6 +1,8 @@
 /* strategies: the share of each strategy of the attack `choose` over time, above the error of the decisions. */
 #include "figures/layout/curves.h"
 
+#include "base/for_python.h"
+
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -188,7 +190,8 @@ static enum figure_outcome draw_samples(struct shares *shares, struct results_er
 		return job_refuse(error, "no run has several periods of the attack `choose`");
 	}
 	if (!name_strategies(shares, block, schema)) {
-		return job_refuse(error, "the runs have too many different strategies: select some with --where");
+		return job_refuse(
+			error, FOR_CALLER("the runs have too many different strategies: select some with [[--where]]"));
 	}
 	size_t n_periods = curves->n / shares->n_strategies / curves->job->frame->n_rows;
 	shares->n_windows = (size_t)fmin(fmax((double)(n_periods / PERIODS_PER_WINDOW), WINDOWS_MIN), WINDOWS_MAX);

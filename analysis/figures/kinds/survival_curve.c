@@ -1,4 +1,5 @@
 /* survival: the share of runs in which an event has not happened yet, by Kaplan and Meier. */
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "figures/layout/curves.h"
 #include "runs/study_keys.h"
@@ -234,7 +235,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	struct waiting waiting = {.kpi = job->request->kpi, .curves = job->curves};
 	const char *asked = job->request->kpi;
 	if (asked != NULL && kpi_is_worst_case(asked)) {
-		return job_refuse(error, "a worst error is no time until an event; --kpi chooses another KPI");
+		return job_refuse(error, FOR_CALLER("a worst error is no time until an event; [[--kpi]] chooses another KPI"));
 	}
 	waiting.curves->pools = true;
 	const struct shown_kpi *times = asked != NULL ? job_kpi(job, asked) : NULL, *ends = job_kpi(job, "simulated_s");
@@ -243,8 +244,9 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		times = job_kpi(job, kpis[i]);
 	}
 	if (times == NULL) {
-		return job_refuse(
-			error, "no run has a value of detection_s, recovered_s or first_violation_s; --kpi chooses another time");
+		return job_refuse(error,
+			FOR_CALLER(
+				"no run has a value of detection_s, recovered_s or first_violation_s; [[--kpi]] chooses another time"));
 	}
 	if (ends == NULL) {
 		return job_refuse(error, "the file has no simulated times");

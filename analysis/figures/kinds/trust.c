@@ -2,6 +2,7 @@
  * panel, and each role a colour. A panel shows the roles' means over its replications, or the nodes of its first run. */
 #include "trust.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/note_list.h"
 #include "base/sort_order.h"
@@ -174,15 +175,17 @@ static bool name_colours(struct trust *trust, struct results_error *error)
 			continue;
 		}
 		if (trust->n_shown == PLOT_COLOURS) {
-			return FAILURE(error, "the runs have more than %d roles: select some with --where", PLOT_COLOURS);
+			return FAILURE(
+				error, FOR_CALLER("the runs have more than %d roles: select some with [[--where]]"), PLOT_COLOURS);
 		}
 		const char *name = given_name(curves->job->frame->given, note_phrase("role=%s", trust->roles[role]).text);
 		name = name != NULL ? name : given_name_of_kind(curves->job->frame->given, trust->roles[role]);
 		names[trust->n_shown] = name != NULL ? name : trust->roles[role];
 		for (size_t other = 0; other < trust->n_shown; other++) {
 			if (strcmp(names[other], names[trust->n_shown]) == 0) {
-				return FAILURE(
-					error, "--names: two roles get the name `%.80s`: give each a different name", names[other]);
+				return FAILURE(error,
+					FOR_CALLER("[[--names]]: two roles get the name `%.80s`: give each a different name"),
+					names[other]);
 			}
 		}
 		styles[trust->n_shown] = style_of(trust, role);
@@ -399,8 +402,8 @@ enum figure_outcome trust_draw(struct figure_job *job, struct results_error *err
 			"keep themselves are no scores");
 	}
 	if (!choose_x(&trust)) {
-		return job_refuse(
-			error, "only some runs are trainings, whose axis counts rounds: select one workload with --where");
+		return job_refuse(error,
+			FOR_CALLER("only some runs are trainings, whose axis counts rounds: select one workload with [[--where]]"));
 	}
 	if (!read_roles(&trust, block, schema, role)) {
 		return job_refuse(error, "the file has more than 256 roles: run fewer attacks in one sweep");
@@ -411,7 +414,8 @@ enum figure_outcome trust_draw(struct figure_job *job, struct results_error *err
 		return FIGURE_NOTHING;
 	}
 	if (curves->layout.axes[AXIS_PANEL].n > PANELS_MAX) {
-		return job_refuse(error, "each point needs a panel, and there are more than 12: select some with --where");
+		return job_refuse(
+			error, FOR_CALLER("each point needs a panel, and there are more than 12: select some with [[--where]]"));
 	}
 	return name_colours(&trust, error) ? draw_panels(&trust, error) : FIGURE_NOTHING;
 }

@@ -2,6 +2,7 @@
 
 #include "user_axes.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 
@@ -729,8 +730,9 @@ bool curves_choose_x(struct curves *curves, struct results_error *error)
 		job_refuse_key(job->frame, asked, error);
 	} else if (curves->x < 0 && asked != NULL) {
 		snprintf(error->text, sizeof(error->text),
-			"`%.100s` must be swept over at least two numbers, or over lists of different lengths; `--kind box --by "
-			"%.100s` compares other values",
+			FOR_CALLER(
+				"`%.100s` must be swept over at least two numbers, or over lists of different lengths; `[[--kind box]] [[--by]] "
+				"%.100s` compares other values"),
 			asked, asked);
 	} else if (curves->x < 0) {
 		job_refuse(error, "no swept key has at least three numbers, or lists of different lengths");

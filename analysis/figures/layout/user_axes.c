@@ -1,5 +1,6 @@
 #include "user_axes.h"
 
+#include "base/for_python.h"
 #include "base/note_list.h"
 #include "runs/stated_units.h"
 #include "tables/headings.h"
@@ -147,8 +148,9 @@ static bool refuse_unit(const struct plot *plot, char why[WHY_BYTES])
 	for (size_t i = 0; i < 3; i++) {
 		const char *unit = asked[i].axis == 'x' ? plot->x_unit : plot->y_unit;
 		if (isnan(ratio(asked[i].unit, unit))) {
-			snprintf(why, WHY_BYTES, "%s: `%s` does not fit the %c axis, which %s%s", asked[i].option, asked[i].unit,
-				asked[i].axis, unit[0] == '\0' ? "has no unit: omit it" : "is in ", unit);
+			snprintf(why, WHY_BYTES, "%s: `%s` does not fit the %c axis, which %s%s",
+				OPTION_FOR_CALLER(asked[i].option), asked[i].unit, asked[i].axis,
+				unit[0] == '\0' ? "has no unit: omit it" : "is in ", unit);
 			return true;
 		}
 	}
@@ -162,8 +164,9 @@ static bool refuse_label(char axis, const char *label, const char *own, const ch
 	if (stated.fit != UNIT_CONFLICTS && fabs(stated.scale - 1) < PLOT_EPSILON) {
 		return false;
 	}
-	snprintf(why, WHY_BYTES, "--%clabel says `%s`, but this axis shows `%.130s`, and cannot be converted: state `%s`",
-		axis, stated.unit, own, unit);
+	snprintf(why, WHY_BYTES,
+		FOR_CALLER("[[--%clabel]] says `%s`, but this axis shows `%.130s`, and cannot be converted: state `%s`"), axis,
+		stated.unit, own, unit);
 	return true;
 }
 
@@ -179,7 +182,7 @@ static void note_label(const char *label, const char *own, const char *unit, boo
 	const bool is_told = unit[0] == '\0' && strlen(stated.unit) > 2 &&
 		strstr(own, stated.unit) != NULL; /* "bytes sent" */
 	if (is_chosen || mistakes_share || (stated.fit == UNIT_UNCHECKED && !is_told)) {
-		fprintf(log, "Note: the axis `%s` shows %s.\n", label, own);
+		fprintf(log, FOR_CALLER("[[Note: |]]the axis `%s` shows %s.\n"), label, own);
 	}
 }
 
@@ -198,8 +201,9 @@ void user_axes_note(const struct plot *plot)
 		if (asked[i]->unit[0] == '\0' && units[i][0] != '\0' && data[i]->high > 0 &&
 			asked[i]->high > FAR * data[i]->high) {
 			fprintf(request->log,
-				"Note: --%crange ends at %g %s, but the values end at %.3g %s. Write the unit after the range if you mean "
-				"another one.\n",
+				FOR_CALLER(
+					"[[Note: |]][[--%crange]] ends at %g %s, but the values end at %.3g %s. Write the unit after the range if you mean "
+					"another one.\n"),
 				"xy"[i], asked[i] -> high, units[i], data[i] -> high, units[i]);
 		}
 	}
@@ -224,26 +228,29 @@ void user_axes_check(const struct plot *plot, char why[WHY_BYTES])
 	}
 	if (no_x || no_y) {
 		char axis = no_x ? 'x' : 'y';
-		snprintf(why, WHY_BYTES, "this figure has no label along %c: omit --%clabel", axis, axis);
+		snprintf(why, WHY_BYTES, FOR_CALLER("this figure has no label along %c: omit [[--%clabel]]"), axis, axis);
 	} else if (plot->wrong_x_range || plot->wrong_y_range) {
 		char axis = plot->wrong_x_range ? 'x' : 'y';
 		snprintf(why, WHY_BYTES,
-			"--%crange needs numbers along %c, and a range above 0 if the axis is logarithmic (`--log none`)", axis,
-			axis);
+			FOR_CALLER(
+				"[[--%crange]] needs numbers along %c, and a range above 0 if the axis is logarithmic (`[[--log none]]`)"),
+			axis, axis);
 	} else if (x_outside || is_outside(&request->y_range, plot->y_unit, &plot->y_data)) {
 		const struct figure_range *data = x_outside ? &plot->x_data : &plot->y_data;
 		const char *unit = x_outside ? plot->x_unit : plot->y_unit;
-		snprintf(why, WHY_BYTES, "--%crange: the figure has no values there, but only from %.4g to %.4g%s%s",
+		snprintf(why, WHY_BYTES,
+			FOR_CALLER("[[--%crange]]: the figure has no values there, but only from %.4g to %.4g%s%s"),
 			"yx"[x_outside], data -> low, data -> high, unit[0] != '\0' ? " " : "", unit);
 	} else if (request->mark.axis != '\0' && !plot->marked) {
 		const struct figure_mark *mark = &request->mark;
-		snprintf(why, WHY_BYTES, "--mark: the %c axis has no numbers, or does not reach %g%s%s; --%crange extends it",
+		snprintf(why, WHY_BYTES,
+			FOR_CALLER("[[--mark]]: the %c axis has no numbers, or does not reach %g%s%s; [[--%crange]] extends it"),
 			mark->axis, mark->at, mark->unit[0] != '\0' ? " " : "", mark->unit, mark->axis);
 	} else if (same != NULL && plot->y_label.varies) {
-		snprintf(why, WHY_BYTES, "%s would be the same for several KPIs: select one with --kpi%s", same,
-			request->y_label != NULL ? ", or use --names" : "");
+		snprintf(why, WHY_BYTES, FOR_CALLER("%s would be the same for several KPIs: select one with [[--kpi]]%s"),
+			OPTION_FOR_CALLER(same), request->y_label != NULL ? FOR_CALLER(", or use [[--names]]") : "");
 	} else if (request->x_label != NULL && strcmp(request->x_label, "none") != 0 && plot->x_label.varies) {
-		snprintf(why, WHY_BYTES, "--xlabel would be the same for several keys: use --names");
+		snprintf(why, WHY_BYTES, FOR_CALLER("[[--xlabel]] would be the same for several keys: use [[--names]]"));
 	} else if (!refuse_label('x', request->x_label, plot->x_label.text, unit_of(plot->x_label.text, shown_unit), why)) {
 		refuse_label('y', request->y_label, plot->y_label.text, plot->y_unit, why);
 	}

@@ -1,6 +1,8 @@
 #include "analysis/compare.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/sort_order.h"
 #include "statistics/limit_frame.h"
 #include "runs/study_keys.h"
@@ -50,8 +52,9 @@ static int choose_reference(const struct kpi_data *data, size_t *reference, stru
 	}
 	if (request->against == NULL && grouping->n_levels > LEVELS_MAX) {
 		return REFUSAL(error,
-			"`%.100s` has %zu values, but at most %d can be compared with each other: compare them with one value "
-			"(--against VALUE), or use fewer runs (--where KEY=VALUE)",
+			FOR_CALLER(
+				"`%.100s` has %zu values, but at most %d can be compared with each other: compare them with one value "
+				"([[--against VALUE]]), or use fewer runs ([[--where KEY=VALUE]])"),
 			grouping->key, grouping->n_levels, LEVELS_MAX);
 	}
 	if (request->against != NULL) {
@@ -241,8 +244,9 @@ static int average_rows(struct kpi_data *data, double *values, struct results_er
 		return DONE;
 	}
 	text_append(error->text, sizeof(error->text),
-		", and these rows differ in %s: add --by COLUMN for each column that is a setting, or remove the rows without a "
-		"counterpart",
+		FOR_CALLER(
+			", and these rows differ in %s: add [[--by COLUMN]] for each column that is a setting, or remove the rows without a "
+			"counterpart"),
 		data->averaged_over);
 	return WRONG_REQUEST;
 }
@@ -307,8 +311,8 @@ static bool turn_to_limits(struct frame *frame, const struct compare_request *re
 						   : FAILURE(error, COMPARE_NEEDS_KPI);
 	}
 	if (names_limit && request->instead != INSTEAD_INFLUENCE) {
-		fputs("synod: note: `limit` is the share of runs that were cut off; leave out --kpi for the search's limits\n",
-			stderr);
+		notice_note(
+			FOR_CALLER("`limit` is the share of runs that were cut off; leave out [[--kpi]] for the search's limits"));
 	}
 	return true;
 }

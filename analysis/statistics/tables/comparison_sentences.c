@@ -2,6 +2,7 @@
 #include "tables.h"
 
 #include "analysis/short_runs.h"
+#include "base/for_python.h"
 #include "runs/study_keys.h"
 
 #include <math.h>
@@ -231,7 +232,7 @@ static void print_never_reached(
 		" with %s and %s: not compared, because in %zu of %zu runs %s. These runs have no value, and the others alone "
 		"could mislead.%s\n",
 		first, second, a->n_lacking[lack] + b->n_lacking[lack], a->n_runs + b->n_runs, pivot_lack_words(pivot, lack),
-		pivot_instead(pivot));
+		FOR_CALLER(pivot_instead(pivot)));
 }
 
 /* Could a sentence assert a difference that the start and the end of the runs explain? */

@@ -3,6 +3,7 @@
 #include "comparison_rows.h"
 #include "table_parts.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/text_table.h"
 
@@ -245,7 +246,7 @@ static void print_column_notes(const struct stats_table *table)
 {
 	const struct comparisons *all = table->comparisons;
 	size_t n = all->n_tests;
-	const char *s = n == 1 ? "" : "s", *more = table->full ? "" : " --full prints more.";
+	const char *s = n == 1 ? "" : "s", *more = table->full ? "" : FOR_CALLER(" [[--full|full=True]] prints more.");
 	if (all->n == 0) {
 		fprintf(table->out, "Nothing to compare: no two groups differ only in `%s`.\n", table->data->grouping.key);
 	} else if (all->mixed) {
@@ -298,9 +299,9 @@ static void print_least_p(const struct comparisons *all, FILE *out)
 			fprintf(out, ". Use at least %zu pairs.\n", needed);
 		} else {
 			fprintf(out,
-				" after Holm's correction for %zu comparisons. Use at least %zu pairs, or fewer comparisons "
-				"(--against "
-				"VALUE, --where KEY=VALUE).\n",
+				FOR_CALLER(" after Holm's correction for %zu comparisons. Use at least %zu pairs, or fewer comparisons "
+						   "([[--against VALUE]], "
+						   "[[--where KEY=VALUE]]).\n"),
 				all->n_tests, needed);
 		}
 	}
@@ -356,7 +357,9 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 		print_part(&table, first, n);
 	}
 	if (!table.full && table.n_same > SAME_NAMED_MAX) {
-		fprintf(out, "\nFurther settings with the same results as a setting above: %zu (--full lists them)\n",
+		fprintf(out,
+			FOR_CALLER(
+				"\nFurther settings with the same results as a setting above: %zu ([[--full|full=True]] lists them)\n"),
 			table.n_same - SAME_NAMED_MAX);
 	}
 	if (table.full || request->n_by == 2) { /* the request names both keys */
@@ -375,8 +378,9 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 	fputc('\n', out);
 	if (!listed) {
 		fprintf(out,
-			"%zu values have %zu differences: --against VALUE prints the differences from one value, --full and --csv "
-			"print all.\n",
+			FOR_CALLER(
+				"%zu values have %zu differences: [[--against VALUE]] prints the differences from one value, [[--full]] and [[--csv]] "
+				"print all.\n"),
 			grouping->n_levels, grouping->n_levels * (grouping->n_levels - 1) / 2);
 	}
 	bool has_interval = false;
@@ -398,7 +402,9 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 			comparisons->n_constant, comparisons->n_constant == 1 ? " has" : "s have");
 	}
 	if (comparisons->n_refused > 0) {
-		fprintf(out, "%zu comparison%s no test, because a test could mislead. --words gives the reason.\n",
+		fprintf(out,
+			FOR_CALLER(
+				"%zu comparison%s no test, because a test could mislead. [[--words|words=True]] gives the reason.\n"),
 			comparisons->n_refused, comparisons->n_refused == 1 ? " has" : "s have");
 	}
 	print_run_notes(data, out);

@@ -1,5 +1,6 @@
 #include "tables.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/mser.h"
 #include "json_writer.h"
@@ -105,7 +106,9 @@ int steady_state_print(const struct frame *frame, bool json, FILE *latex, FILE *
 		if (error->text[0] != '\0') {
 			return WRONG_ENVIRONMENT;
 		}
-		return REFUSAL(error, "--steady reads the latency of each item: the scenario needs `record: [decisions]`");
+		return REFUSAL(error,
+			FOR_CALLER(
+				"[[--steady|steady=True]] reads the latency of each item: the scenario needs `record: [decisions]`"));
 	}
 	items.run = (size_t)schema_find(items.schema, "run");
 	items.arrived = (size_t)schema_find(items.schema, "arrived_s");

@@ -1,5 +1,6 @@
 #include "tables.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "json_writer.h"
 #include "table_parts.h"
@@ -229,8 +230,9 @@ int survival_print(const struct kpi_data *data, FILE *out, struct results_error 
 	const struct grouping *grouping = &data->grouping;
 	if (data->column.sort != SORT_TIME || data->watched == NULL) {
 		return REFUSAL(error,
-			"--survival needs the time of an event that some runs never reach, such as recovery_s, detection_s or "
-			"first_violation_s; %.100s is not such a time",
+			FOR_CALLER(
+				"[[--survival|survival=True]] needs the time of an event that some runs never reach, such as recovery_s, detection_s or "
+				"first_violation_s; %.100s is not such a time"),
 			data->kpi);
 	}
 	struct grid parts = {0};

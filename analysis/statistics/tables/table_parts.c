@@ -1,5 +1,6 @@
 #include "table_parts.h"
 
+#include "base/for_python.h"
 #include "runs/study_keys.h"
 
 #include <math.h>
@@ -125,8 +126,9 @@ void print_run_notes(const struct kpi_data *data, FILE *out)
 	struct search_keys search;
 	if (frame_searches(&data->frame, &search)) {
 		fputs(
-			"A search runs a value only in the replications that need it, so means near a limit can be biased. Without "
-			"--kpi, `synod stats` prints the limits.\n",
+			FOR_CALLER(
+				"A search runs a value only in the replications that need it, so means near a limit can be biased. Without "
+				"[[--kpi]], `synod stats` prints the limits.\n"),
 			out);
 	}
 	size_t n_duplicates = data->grouping.pivot.n_duplicates;
@@ -154,6 +156,6 @@ void print_run_notes(const struct kpi_data *data, FILE *out)
 	print_caveats(data, pivot, parts, out);
 	if (instead == INSTEAD_NOTHING && data->request->format == COMPARE_TABLES &&
 		pivot->counts.n_lacking[LACK_NEVER] > 0) {
-		fprintf(out, "Groups with missing values are not tested.%s\n", pivot_instead(pivot));
+		fprintf(out, "Groups with missing values are not tested.%s\n", FOR_CALLER(pivot_instead(pivot)));
 	}
 }

@@ -10,7 +10,8 @@ struct results_header;
  * program has written them (results_other_program). Files from before 1.2 lack it. */
 #define IDENTITY_KEY "summary.identity"
 
-#define REUSE_ADVICE " (`synod run --reuse` takes the fitting runs of this one)" /* after "name another file" */
+/* A text for FOR_CALLER, which follows "name another file". */
+#define REUSE_ADVICE " (`[[synod run --reuse|reuse=]]` takes the fitting runs of this one)"
 
 /* Like inputs_changed, for the inputs of one scenario. A script that only one list has is then a change too, since it
  * replaces a shipped library. Other such files count only with `any_file`, since a program may create them itself. */

@@ -2,6 +2,7 @@
 #include "scenario_file.h"
 
 #include "base/condition.h"
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "base/spelling.h"
@@ -171,8 +172,9 @@ void panels_check(const struct scenario_file *file, bool is_as_written, struct d
 	const struct tree *panels = tree_get(file->root, "panels");
 	if (tree_get(file->root, "case") != NULL) {
 		diagnostics_error(diagnostics, tree_get(file->root, "case")->place,
-			"`case` only names the combinations of `zip`, and cannot select one: run all, and use --where case=NAME "
-			"with `show`, `plot` or `stats`");
+			FOR_CALLER(
+				"`case` only names the combinations of `zip`, and cannot select one: run all, and use [[--where case=NAME]] "
+				"with `show`, `plot` or `stats`"));
 	}
 	const struct sweep_key *cases = swept_key(&file->sweep, "case", strlen("case"));
 	if (cases != NULL) {

@@ -2,6 +2,7 @@
 #include "point.h"
 #include "intern.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/param_kind.h"
 #include "workloads/items.h"
@@ -94,7 +95,8 @@ static void refuse_point(const struct sweep *sweep, size_t a, size_t b, struct d
 	diagnostics_error(diagnostics, second, "%s is the same setting as %s%s", right.bytes, left.bytes, where);
 	diagnostics_note(diagnostics,
 		are_cases
-			? "cases must differ, and --set gives a key one value in all of them. `synod new --like consensus --data TABLE --set aggregator=FILE.lua` writes a study with your defence as a further case"
+			? FOR_CALLER(
+				  "cases must differ, and [[--set]] gives a key one value in all of them. `synod new --like consensus --data TABLE --set aggregator=FILE.lua` writes a study with your defence as a further case")
 			: "equal points are not independent runs: remove one of them, and use `replications` for more runs");
 	text_free(&left);
 	text_free(&right);

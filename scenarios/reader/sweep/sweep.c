@@ -715,6 +715,7 @@ const struct tree *scenario_override(struct speller *speller, const struct tree 
 	char *name = arena_alloc(arena, n);
 	snprintf(name, n, "--set %s", excerpt(set).text);
 	source->name = name;
+	source->is_passed = true;
 	source->rank = rank;
 	const char *equals = strchr(set, '=') ? strchr(set, '=') : strchr(set, ':');
 	if (!equals || equals == set || !equals[1]) {

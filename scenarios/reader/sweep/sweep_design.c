@@ -6,6 +6,7 @@
 #include "scenario_file.h"
 #include "defaults/replaced_defaults.h"
 
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "sim/random.h"
 #include "tables/column_types.h"
@@ -136,7 +137,7 @@ static bool read_table(struct design *design, const struct tree *name)
 		if (tree_get(map, key) || (set && set->kind == TREE_SCALAR && !set->place.source->has_lines)) {
 			diagnostics_error(design->diagnostics, whole,
 				"`%s` is a column of this table, and also %s: remove one of the two", excerpt(key).text,
-				tree_get(map, key) ? "another column" : "given by --set");
+				tree_get(map, key) ? "another column" : FOR_CALLER("given by [[--set]]"));
 			return false;
 		}
 		map = tree_map_put(design->arena, map, tree_scalar(design->arena, key, whole),

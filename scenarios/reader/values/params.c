@@ -7,6 +7,7 @@
 
 #include "attacks/attack.h"
 #include "base/facts.h"
+#include "base/for_python.h"
 #include "base/memory.h"
 #include "base/note_list.h"
 #include "base/other_names.h"
@@ -200,8 +201,8 @@ static void suggest_plugin(struct reader *reader, const struct param *param)
 		text_append(examples, sizeof(examples), "%s%s", i == 0 ? "" : ", ", plugins[i]->name);
 	}
 	diagnostics_note(reader->diagnostics,
-		"add the line `%s: NAME`, where NAME is %s, or another name from `synod list %s`", param->name, examples,
-		param->registry->plural);
+		FOR_CALLER("add the line `%s: NAME`, where NAME is %s, or another name from `[[synod list %s]]`"), param->name,
+		examples, param->registry->plural);
 }
 
 bool read_params(struct reader *reader, const struct tree *map, const struct param *table, const char *kind,

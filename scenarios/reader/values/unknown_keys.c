@@ -1,6 +1,7 @@
 /* Messages about unknown keys, with the nearest known key or other places of the same key. */
 #include "params.h"
 
+#include "base/for_python.h"
 #include "base/other_names.h"
 
 #include <string.h>
@@ -114,11 +115,12 @@ static void suggest_place(
 		return;
 	}
 	if (dot && strchr(dot + 1, '.')) {
-		snprintf(out, size, "dotted paths are for `sweep`, `zip` and --set; here keys are nested");
+		snprintf(out, size, FOR_CALLER("dotted paths are for `sweep`, `zip` and [[--set]]; here keys are nested"));
 		return;
 	}
 	if (dot) {
-		snprintf(out, size, "dotted paths are for `sweep`, `zip` and --set; here write `%.*s: {%s: ...}`",
+		snprintf(out, size,
+			FOR_CALLER("dotted paths are for `sweep`, `zip` and [[--set]]; here write `%.*s: {%s: ...}`"),
 			(int)(dot - key), key, dot + 1);
 		return;
 	}
@@ -223,7 +225,8 @@ static bool refuse_key_of_sibling(
 	char instead[400] = "";
 	if (sweeps_kind(reader, path)) {
 		snprintf(instead, sizeof(instead),
-			", and remove `%.100s.kind` from the sweep. To run only one kind, add --set %.100s.kind=%.60s",
+			FOR_CALLER(
+				", and remove `%.100s.kind` from the sweep. To run only one kind, add [[--set %.100s.kind=%.60s]]"),
 			path_text(path).text, path_text(path).text, sibling->name);
 	}
 	diagnostics_note(reader->diagnostics,

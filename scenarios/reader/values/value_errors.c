@@ -2,6 +2,7 @@
 #include "normalise_spelling.h"
 #include "sweep/sweep.h"
 
+#include "base/for_python.h"
 #include "base/note_list.h"
 #include "base/param_kind.h"
 
@@ -113,8 +114,9 @@ void note_sweep(struct reader *reader, const struct tree *value, const struct ke
 	}
 	bool in_file = value->place.source && value->place.source->has_lines;
 	diagnostics_note(reader->diagnostics,
-		in_file ? "to sweep several values, write sweep: {%s: %s}"
-				: "to sweep several values, write --set 'sweep.%s=%s'",
+		in_file               ? "to sweep several values, write sweep: {%s: %s}"
+			: is_for_python() ? "to sweep several values, write sweep={\"%s\": %s}"
+							  : "to sweep several values, write --set 'sweep.%s=%s'",
 		name.text, excerpt(list.bytes).text);
 	text_free(&list);
 }

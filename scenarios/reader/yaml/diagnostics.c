@@ -2,6 +2,7 @@
 
 #include "base/for_python.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/sort_order.h"
 #include "base/unicode.h"
 #include "scenarios/as_data.h"
@@ -15,7 +16,7 @@
 struct diagnostic {
 	char *source;
 	unsigned rank;
-	bool has_lines, is_warning;
+	bool has_lines, is_passed, is_warning;
 	uint32_t line, column;
 	size_t order; /* order of insertion */
 	char *text, *note;
@@ -209,6 +210,7 @@ static void add(struct diagnostics *diagnostics, struct place place, bool is_war
 		.is_warning = is_warning,
 		.rank = place.source ? place.source->rank : 0,
 		.has_lines = place.source && place.source->has_lines && place.line != PLACE_WHOLE,
+		.is_passed = place.source && place.source->is_passed,
 		.line = place.line,
 		.column = place.column,
 		.text = text,
@@ -338,14 +340,19 @@ static void print_one(const struct diagnostic *d, bool stopped, FILE *out)
 		snprintf(others, sizeof(others), " (and %s%zu more such value%s)", stopped ? "at least " : "", d->n_others,
 			d->n_others == 1 ? "" : "s");
 	}
-	const struct note_phrase kind = note_phrase(
-		"%s: %s", d->is_warning ? "note" : "error", PYTHON_CODE(d->is_warning ? d->code : NULL));
-	if (!d->has_lines) {
-		fprintf(out, "%s: %s%s%s\n", d->source, kind.text, d->text, others);
-	} else {
-		fprintf(out, "%s:%u:%u: %s%s%s\n", d->source, d->line + 1, d->column + 1, kind.text, d->text, others);
+	const enum notice_kind kind = d->is_warning ? NOTICE_NOTE : NOTICE_ERROR;
+	const bool shows_place = !d->is_passed || !is_for_python();
+	fputs(NOTICE_LABEL("", kind, d->code), out);
+	if (shows_place && d->has_lines) {
+		fprintf(out, "%s:%u:%u: ", d->source, d->line + 1, d->column + 1);
+	} else if (shows_place) {
+		fprintf(out, "%s: ", d->source);
 	}
-	if (d->shown) {
+	if (!is_called_by_python()) {
+		fputs(d->is_warning ? "note: " : "error: ", out);
+	}
+	fprintf(out, "%s%s\n", d->text, others);
+	if (d->shown && shows_place) {
 		fprintf(out, "%5u | %s\n      | ", d->line + 1, d->shown);
 		/* Keeps tabs, so that the caret is below its character. */
 		const char *at = d->shown, *end = at + strlen(at);
@@ -362,7 +369,7 @@ static void print_one(const struct diagnostic *d, bool stopped, FILE *out)
 		fputs("^\n", out);
 	}
 	if (d->note) {
-		fprintf(out, "note: %s\n", d->note);
+		fprintf(out, "%s%s\n", NOTICE_LABEL("note: ", NOTICE_NOTE, NULL), d->note);
 	}
 }
 

@@ -18,6 +18,7 @@ struct source {
 	size_t n_bytes;
 	unsigned rank;  /* sources are printed in this order */
 	bool has_lines; /* positions have a line and column; false for --set */
+	bool is_passed; /* standard input or --set, whose text a user of Python has never seen */
 };
 
 struct place {

@@ -1,6 +1,8 @@
 /* Finds values in trees, and makes modified copies that share unchanged parts. */
 #include "tree.h"
 
+#include "base/for_python.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -169,8 +171,8 @@ static void advise_whole_list(const struct change *change, int n_above, const ch
 {
 	const bool has_key = *rest && !strchr(rest, '.') && strcmp(rest, "kind") != 0;
 	diagnostics_note(change->diagnostics,
-		"to add an entry, set the whole list, as in --set '%.*s=[{kind: KIND%s%s%s%s}]'", n_above, change->path,
-		has_key ? ", " : "", has_key ? excerpt(rest).text : "", has_key ? ": " : "",
+		FOR_CALLER("to add an entry, set the whole list, as in [[--set '|`]]%.*s[[=|: ]][{kind: KIND%s%s%s%s}][['|`]]"),
+		n_above, change->path, has_key ? ", " : "", has_key ? excerpt(rest).text : "", has_key ? ": " : "",
 		!has_key                                 ? ""
 			: change->value->kind == TREE_SCALAR ? excerpt(change->value->text).text
 												 : "...");
@@ -185,7 +187,9 @@ static void refuse_entry(
 		excerpt(change->path).text, n_above, change->path, old->n);
 	if (!*rest && list_index(word, SIZE_MAX) == old->n) {
 		diagnostics_note(change->diagnostics,
-			"single entries cannot be added: set the whole list, as in --set %.*s=[...]", n_above, change->path);
+			is_for_python() ? "single entries cannot be added: set the whole list `%.*s`"
+							: "single entries cannot be added: set the whole list, as in --set %.*s=[...]",
+			n_above, change->path);
 	} else if (list_index(word, SIZE_MAX) == old->n) {
 		advise_whole_list(change, n_above, rest);
 	} else if (old->n > 0 && !is_number(word)) {

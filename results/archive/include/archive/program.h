@@ -7,6 +7,7 @@
 
 #define MODULE_OPTION "--module"
 #define ALLOW_OPTION "--allow-external"
+#define ALLOW_PLACEHOLDER "[[" ALLOW_OPTION "|allow_external=True]]" /* for FOR_CALLER */
 #define ALLOW_COMMAND_OPTION "--allow-command"
 #define MODULES_MAX 16
 
