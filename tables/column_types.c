@@ -483,6 +483,7 @@ static bool read_stated_numbers(struct csv *csv, size_t i)
 	}
 	if (wrong != NULL) {
 		snprintf(csv->notes->error, 256, "%s", csv_describe(csv, i, wrong));
+		csv->notes->is_in_line = true;
 	}
 	return wrong == NULL;
 }

@@ -1,7 +1,6 @@
 #include "sim/columns.h"
 
 #include "base/unicode.h"
-#include "base/marker_words.h"
 #include "column_search.h"
 #include "notation.h"
 #include "tables/cells.h"
@@ -430,6 +429,13 @@ static bool find_want(struct taking *taking, struct want *want, bool other)
 	return true;
 }
 
+static void tell_missing(const struct taking *taking)
+{
+	if (taking->request->is_missing != NULL) {
+		*taking->request->is_missing = true;
+	}
+}
+
 static bool refuse_missing(struct taking *taking, const struct want *want)
 {
 	const struct csv_table *table = taking->table;
@@ -452,7 +458,8 @@ static bool refuse_missing(struct taking *taking, const struct want *want)
 		}
 	}
 	list_columns(taking, NULL, true, names);
-	return taking_refuse(taking, MARKER_NO_COLUMN " `%s`%s%s%s; its columns are %s%s%s%s", want->name,
+	tell_missing(taking);
+	return taking_refuse(taking, "has no column `%s`%s%s%s; its columns are %s%s%s%s", want->name,
 		unit[0] == '\0' ? "" : " (", unit, unit[0] == '\0' ? "" : ")", names, key == NULL ? "" : ": select one with `",
 		key == NULL ? "" : key, key == NULL ? "" : "`");
 }
@@ -518,7 +525,8 @@ bool taking_find(struct taking *taking)
 		last->column = column_called(taking->table, chosen);
 		if (last->column == SIZE_MAX) {
 			list_columns(taking, NULL, true, names);
-			return taking_refuse(taking, MARKER_NO_COLUMN " `%s`; its columns are %s", excerpt(chosen).text, names);
+			tell_missing(taking);
+			return taking_refuse(taking, "has no column `%s`; its columns are %s", excerpt(chosen).text, names);
 		}
 		taking->used[last->column] = true;
 	}

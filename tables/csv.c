@@ -13,7 +13,6 @@
 #include "base/sort_order.h"
 #include "base/text.h"
 #include "base/unicode.h"
-#include "base/marker_words.h"
 #include "tables/network_tables.h"
 #include "tables/row_labels.h"
 
@@ -27,9 +26,10 @@ bool csv_fail(struct csv *csv, const struct csv_row *row, const char *format, ..
 {
 	va_list arguments;
 	va_start(arguments, format);
-	int n = snprintf(csv->notes->error, 256, MARKER_LINE "%u: ", row->line);
+	int n = snprintf(csv->notes->error, 256, "line %u: ", row->line);
 	vsnprintf(csv->notes->error + n, 256 - (size_t)n, format, arguments);
 	va_end(arguments);
+	csv->notes->is_in_line = true;
 	return false;
 }
 
@@ -231,6 +231,7 @@ static bool fill_diagonal(struct csv *csv, double *cells)
 	for (size_t i = 0; i < n * n; i++) {
 		if (csv->table->unreadable[i % n] != NULL) {
 			snprintf(csv->notes->error, 256, "%s", csv->table->unreadable[i % n]);
+			csv->notes->is_in_line = true;
 			return false;
 		}
 		if (isnan(cells[i]) && i / n == i % n) {
@@ -586,8 +587,11 @@ static bool read_table(struct csv *csv, char *text)
 {
 	static const struct table_statement nothing;
 	const struct table_statement *statement = csv->request->statement != NULL ? csv->request->statement : &nothing;
-	if (!csv_rows_cut(&csv->rows, text, statement, &csv->scratch, csv->notes->error) || !find_rows(csv) ||
-		!csv_find_stated(csv) || !csv_read_cells(csv)) {
+	if (!csv_rows_cut(&csv->rows, text, statement, &csv->scratch, csv->notes->error)) {
+		csv->notes->is_in_line = true;
+		return false;
+	}
+	if (!find_rows(csv) || !csv_find_stated(csv) || !csv_read_cells(csv)) {
 		return false;
 	}
 	csv->types->separator = csv->rows.separator;
@@ -605,7 +609,8 @@ const struct csv_table *csv_read(
 	struct arena *arena, const char *path, const struct csv_request *request, struct csv_notes *notes)
 {
 	notes->error[0] = notes->note[0] = '\0';
-	char *text = unpack_text(path, CSV_BYTES_MAX, notes->error);
+	notes->is_in_line = false;
+	char *text = unpack_text(path, CSV_BYTES_MAX, &notes->is_unreadable, notes->error);
 	if (text == NULL) {
 		return NULL;
 	}

@@ -3,7 +3,6 @@
 
 #include "base/text.h"
 #include "base/unicode.h"
-#include "base/marker_words.h"
 #include "csv_number.h"
 #include "notation.h"
 #include "tables/cells.h"
@@ -107,9 +106,8 @@ const char *csv_describe(struct csv *csv, size_t column, const struct csv_row *r
 	} else if (csv_number(text, mark, &number) || csv_quantity(text, mark, &number, &unit)) {
 		snprintf(problem, sizeof(problem), "does not have the unit of the column");
 	}
-	snprintf(sentence, sizeof(sentence),
-		n == 0 ? MARKER_LINE "%u: column %s%s %s" : MARKER_LINE "%u: column %s: `%s` %s", row->line, name,
-		excerpt(text).text, problem);
+	snprintf(sentence, sizeof(sentence), n == 0 ? "line %u: column %s%s %s" : "line %u: column %s: `%s` %s", row->line,
+		name, excerpt(text).text, problem);
 	return arena_strdup(csv->arena, sentence);
 }
 

@@ -1,7 +1,6 @@
 #include "csv_rows.h"
 
 #include "csv_number.h"
-#include "base/marker_words.h"
 
 #include <assert.h>
 #include <ctype.h>
@@ -60,8 +59,7 @@ static char *unquote(const struct csv_rows *rows, struct cutting *cutting, char 
 	char *end = begin, *to = begin;
 	for (; *end != '"' || end[1] == '"'; *to++ = *end++) {
 		if (*end == '\0') {
-			snprintf(
-				rows->error, 256, MARKER_LINE "%u: a cell begins with a quote and has none at its end", first_line);
+			snprintf(rows->error, 256, "line %u: a cell begins with a quote and has none at its end", first_line);
 			return NULL;
 		}
 		cutting->line += *end == '\n' || (*end == '\r' && end[1] != '\n');
@@ -72,8 +70,8 @@ static char *unquote(const struct csv_rows *rows, struct cutting *cutting, char 
 	}
 	if (!cutting->ends[(unsigned char)*end]) {
 		snprintf(rows->error, 256,
-			MARKER_LINE "%u: text follows the closing quote of `%.*s`: put the quotes around the whole cell",
-			cutting->line, (int)(to - begin < 40 ? to - begin : 40), begin);
+			"line %u: text follows the closing quote of `%.*s`: put the quotes around the whole cell", cutting->line,
+			(int)(to - begin < 40 ? to - begin : 40), begin);
 		return NULL;
 	}
 	*text_end = to;
@@ -261,8 +259,7 @@ static bool cut_rows(struct csv_rows *rows, char *text, uint32_t line, size_t n_
 		}
 		for (; next != '\n'; row.n++) {
 			if (row.n == ROW_CELLS_MAX) {
-				snprintf(
-					rows->error, 256, MARKER_LINE "%u: the row has more than %d cells", cutting.line, ROW_CELLS_MAX);
+				snprintf(rows->error, 256, "line %u: the row has more than %d cells", cutting.line, ROW_CELLS_MAX);
 				return false;
 			}
 			if ((next = cut(rows, &cutting, &row)) == '\0') {

@@ -59,7 +59,8 @@ static inline const char *csv_cell(const struct csv_row *row, size_t i)
 
 void csv_row_open(struct csv_row *row, struct arena *arena);
 
-/* Finds the separator, and cuts all rows that are not empty. The cells stay in `text`, which is changed. False: see `error`. */
+/* Finds the separator, and cuts all rows that are not empty. The cells stay in `text`, which is changed. False: see `error`,
+ * which begins with a line. */
 bool csv_rows_cut(
 	struct csv_rows *rows, char *text, const struct table_statement *statement, struct arena *arena, char error[256]);
 

@@ -1,8 +1,6 @@
 #include "tables/input.h"
 
 #include "tables/column_types.h"
-#include "base/marker_words.h"
-#include "base/text_ends.h"
 
 #include <stdarg.h>
 #include <string.h>
@@ -66,9 +64,8 @@ const struct csv_table *table_input_read(
 	stated.statement = input->statement;
 	const struct csv_table *table = csv_read(arena, path, &stated, &notes);
 	if (table == NULL) {
-		input->unreadable = text_begins(notes.error, MARKER_UNREADABLE);
-		table_input_fail(
-			input, "%s%s %s", table_input_name(input), text_begins(notes.error, MARKER_LINE) ? ":" : "", notes.error);
+		input->unreadable = notes.is_unreadable;
+		table_input_fail(input, "%s%s %s", table_input_name(input), notes.is_in_line ? ":" : "", notes.error);
 	} else if (notes.note[0] != '\0') {
 		table_input_note(input, "%s", notes.note);
 	}

@@ -50,10 +50,10 @@ static char *inflated(const char *bytes, size_t *n, size_t bytes_max, char error
 	return NULL;
 }
 
-char *unpack_text(const char *path, size_t bytes_max, char error[256])
+char *unpack_text(const char *path, size_t bytes_max, bool *is_unreadable, char error[256])
 {
 	size_t n;
-	char *bytes = text_file_bytes(path, bytes_max, &n, error);
+	char *bytes = text_file_bytes(path, bytes_max, &n, is_unreadable, error);
 	if (bytes != NULL && n > 2 && memcmp(bytes, "\x1f\x8b", 2) == 0) {
 		char *packed = bytes;
 		bytes = inflated(packed, &n, bytes_max, error);

@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-/* Like text_read. The limit also holds for the unpacked text. */
-char *unpack_text(const char *path, size_t bytes_max, char error[256]);
+/* Like text_read. The limit also holds for the unpacked text. text_file_bytes sets `is_unreadable`. */
+char *unpack_text(const char *path, size_t bytes_max, bool *is_unreadable, char error[256]);
 
 #endif

@@ -126,7 +126,7 @@ struct svg_sizes svg_sizes(const char *path)
 {
 	static const char box[] = "viewBox=\"0 0 ", font[] = "font-size=\"";
 	size_t n_bytes;
-	char why[256], *text = text_file_bytes(path, INT32_MAX, &n_bytes, why);
+	char why[256], *text = text_file_bytes(path, INT32_MAX, &n_bytes, NULL, why);
 	const char *at = text == NULL ? NULL : strstr(text, box);
 	struct svg_sizes sizes = {.width_px = at == NULL ? 0 : strtod(at + strlen(box), NULL), .least_font_px = INFINITY};
 	while (at != NULL && (at = strstr(at + 1, font)) != NULL) {
@@ -139,7 +139,7 @@ struct svg_sizes svg_sizes(const char *path)
 bool html_svg(FILE *out, const char *path, const char *prefix, const char *class, struct results_error *error)
 {
 	size_t n_bytes;
-	char why[256], *text = text_file_bytes(path, INT32_MAX, &n_bytes, why);
+	char why[256], *text = text_file_bytes(path, INT32_MAX, &n_bytes, NULL, why);
 	if (text == NULL) {
 		snprintf(error->text, sizeof(error->text), "%.200s %s", path, why);
 		return false;

@@ -5,8 +5,6 @@
 #include "tables/take_columns.h"
 #include "workloads/rewards.h"
 #include "workloads/rule_context.h"
-#include "base/marker_words.h"
-#include "base/text_ends.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -50,12 +48,13 @@ static bool read_merits(const struct evaluation *it, bool uses_quality, struct t
 		return cells != NULL;
 	}
 	const struct shape shape = {.n_validators = (uint32_t)table->n_rows};
-	const struct columns_request request = {.columns = TREASURY_COLUMNS};
+	bool no_column = false;
+	const struct columns_request request = {.columns = TREASURY_COLUMNS, .is_missing = &no_column};
 	const char *param = "data";
 	char note[TEXT_NOTES_BYTES], error[256];
 	settings->data = columns_take(it->arena, table, &request, note, error);
 	if (settings->data == NULL || !treasury_finish(settings, &shape, &param, error)) {
-		bool of_file = strcmp(param, "data") == 0, no_column = text_begins(error, MARKER_NO_COLUMN);
+		const bool of_file = strcmp(param, "data") == 0;
 		return table_input_fail(it->input, "%s%s %s%s", of_file ? "the file" : param, of_file ? "" : ":", error,
 			no_column ? "; or give the scores directly, in a column `score`" : "");
 	}

@@ -354,6 +354,7 @@ TEST(rewards)
 		0, "\n0,4000,28\n");
 	expect("printf 'seconds,accepted,rejected,norm,latency,uptime\\n1,1,0,1,1,99\\n' | $SYNOD eval contributions -", 2,
 		"error: the file must have shares up to 1 under `uptime`, got 99");
+	refuses("printf 'seconds\\n1\\n' | $SYNOD eval contributions -", "`seconds`; or give the scores directly");
 	refuses("printf 'seconds,accepted,rejected,norm,latency,uptime\\n1,NA,0,1,1,1\\n' | $SYNOD eval contributions -",
 		"has no value under `accepted` in line 2");
 }

@@ -41,11 +41,6 @@
 
 /* --- Words in errors --- */
 
-/* At the beginning of an error about a file. */
-#define MARKER_UNREADABLE "can't be read"
-#define MARKER_LINE "line "
-#define MARKER_NO_COLUMN "has no column"
-
 /* In the error of a script. */
 #define MARKER_ENDLESS "does a loop never end?"
 #define MARKER_TOO_LARGE "the script needs more than"

@@ -1,8 +1,6 @@
 #include "table_files.h"
 
 #include "base/file_digest.h"
-#include "base/marker_words.h"
-#include "base/text_ends.h"
 #include "input_digests.h"
 #include "tables/csv.h"
 #include "tables/take_columns.h"
@@ -198,15 +196,15 @@ static bool check_map(struct reader *reader, const struct tree *map, const struc
 	return true;
 }
 
-static bool refuse_file(struct reader *reader, const struct tree *name, const struct param *param, const char *error,
-	const struct key_path *path)
+static bool refuse_file(struct reader *reader, const struct tree *name, const struct param *param,
+	const struct csv_notes *notes, const struct key_path *path)
 {
 	const bool may_be_builtin = param->kind == PARAM_MATRIX && param->builtin != NULL &&
 		strchr(name->text, '.') == NULL;
-	const char *between = text_begins(error, MARKER_LINE) ? "has an error in " : "";
+	const char *between = notes->is_in_line ? "has an error in " : "";
 	diagnostics_error(reader->diagnostics, name->place, "%s: `%s`%s %s%s", path_text(path).text,
 		excerpt(name->text).text, may_be_builtin ? " is not a built-in matrix, and the file of this name" : "", between,
-		error);
+		notes->error);
 	note_folders(reader, name);
 	return false;
 }
@@ -241,7 +239,7 @@ bool read_table(struct reader *reader, const struct tree *value, const struct pa
 	}
 	struct csv_file *file = file_with_columns(reader, file_path(reader, name), request, place);
 	if (file == NULL || file->table == NULL) {
-		return file != NULL && refuse_file(reader, name, param, file->notes.error, path);
+		return file != NULL && refuse_file(reader, name, param, &file->notes, path);
 	}
 	if (*file->notes.note != '\0') {
 		diagnostics_warning(reader->diagnostics, name->place, "%s: `%s`: %s", path_text(path).text,

@@ -38,6 +38,8 @@ struct csv_request {
 struct csv_notes {
 	char error[256]; /* a sentence about the file without its subject: "can't be read: ...", "line 3: ..." */
 	char note[TEXT_NOTES_BYTES]; /* what was left out or chosen, for people; "" if there was no choice */
+	bool is_unreadable;          /* the error is one of the environment, and not of the file's content */
+	bool is_in_line;             /* the error begins with the number of a line, instead of a verb */
 };
 
 /* Reads a file. Returns NULL with the cause in notes->error. */

@@ -45,6 +45,7 @@ struct columns_request {
 	const char **account; /* gets that of the file (tables/account.h), in the arena; NULL: none is wanted */
 	const char *owner;    /* the heading of a column that becomes the `row_names`, if the file has it; NULL: none */
 	enum label_reading labels;
+	bool *is_missing; /* becomes true if the error is that a wanted column is missing; may be NULL */
 };
 
 /* Returns a table with the wanted columns alone, or `table` itself if it is one. An optional column that is missing is left
