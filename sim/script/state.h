@@ -132,7 +132,7 @@ void script_declare(struct declared *declared, const struct param *param);
 const struct script_host *script_host_with_kpis(const struct script_host *host, struct arena *arena);
 /* Has the script that was read with this copy called the function? */
 bool script_has_called_kpi(const struct script_host *host);
-/* The end of an error in which a script has met nil under this name, and the advice that follows it. */
+/* The end of Lua's own error in which a script has met nil under this name, and the advice that follows it. */
 #define KPI_IS_NIL "'kpi')"
 #define KPI_ADVICE \
 	"only a protocol, a scorer or an aggregator has KPIs, and declares each where the file begins: local record = kpi(\"name\", \"its meaning\")"

@@ -172,6 +172,12 @@ TEST(applies_rules_in_lua)
 	refuses("echo 'function aggregate(p) return p[1] + p[2] end' > x.lua; "
 			"printf '1,2\\n3,4\\n' | $SYNOD eval x.lua -",
 		"the predictions are vectors here");
+	refuses("echo 'function aggregate(p) return 1 end' > x.lua; printf '1,2\\n3,4\\n' | $SYNOD eval x.lua -",
+		"but it returned number; the predictions are vectors here");
+	refuses("echo 'function score(p) return p end' > x.lua; printf '1,2\\n3,4\\n' | $SYNOD eval x.lua -",
+		"number 1 is table; each prediction is a list of 2 numbers here");
+	refuses("echo 'function score(p) error(\"unstable\") end' > x.lua; printf '1,2\\n3,4\\n' | $SYNOD eval x.lua -",
+		"x.lua:1: unstable\n");
 	refuses(
 		"echo 'function aggregate(p) return p.x + 1 end' > x.lua; $SYNOD eval x.lua ten.csv", "x.lua:1: attempt to");
 	refuses(

@@ -291,3 +291,28 @@ TEST(the_processors_clock_adds_no_steps)
 	script_close(script);
 	arena_finish(&arena);
 }
+
+static int add_nothing(struct lua_State *state)
+{
+	return 0;
+}
+
+TEST(a_host_hears_whether_a_script_has_hit_a_limit)
+{
+	static const struct {
+		const char *text;
+		bool hits_limit;
+	} cases[] = {{"while true do end", true},
+		{"local t = {} for i = 1, 300 do t[i] = string.rep('x', 1000000) end", true},
+		{"error('does a loop never end?')", false}};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		struct arena arena = {0};
+		char why[SCRIPT_WHY];
+		bool has_hit_limit = false;
+		const struct script_host host = {
+			.prepare = add_nothing, .example = cases[i].text, .has_hit_limit = &has_hit_limit};
+		assert_null(script_read_for(&host, &arena, NULL, &lua, why));
+		assert_int_equal(has_hit_limit, cases[i].hits_limit);
+		arena_finish(&arena);
+	}
+}

@@ -19,7 +19,7 @@ EXCEPTIONS = {
     "base/process.c": "it reads the errors of other programs",
     "scenarios/reader/yaml/yaml_syntax_errors.c": "it reads the errors of libyaml",
     "sim/script/script.c": "it reads the errors of Lua",
-    "workloads/aggregators/lua.c": "it reads the errors of Lua",
+    "workloads/scripts/context.c": "it reads the errors of Lua",
     "analysis/runs/stated_units.c": "it reads the user's labels",
     "scenarios/reader/values/values.c": "it reads the user's values",
     "tables/source_names.c": "it reads the user's headings",

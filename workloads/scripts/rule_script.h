@@ -56,6 +56,9 @@ struct rule_report rule_report_of(const struct rule_call *call, uint32_t i);
 bool rule_call(const struct script_file *file, const void *settings, const struct script_request *request,
 	enum rule_role role, const struct rows *reports, char why[SCRIPT_WHY]);
 
+/* Is this one of Lua's own errors about a table in the place of a number? */
+bool rule_has_met_table(const char *why);
+
 /* The predictions as an argument: a list of numbers, or a list of rows. */
 static inline struct script_value rule_predictions(const struct rows *rows)
 {

@@ -39,13 +39,6 @@
 
 #define MARKER_ATTACKED "attacked" /* in the name of a step whose values an attack may have changed */
 
-/* --- Words in errors --- */
-
-/* In the error of a script. */
-#define MARKER_ENDLESS "does a loop never end?"
-#define MARKER_TOO_LARGE "the script needs more than"
-#define MARKER_MUST_RETURN "must return"
-
 /* --- Words in labels and captions --- */
 
 #define MARKER_SHARE "(share)"
