@@ -1,5 +1,6 @@
 /* Repeats a study with other values for each default that acted in it. Each point gets its own values, since `auto` differs
- * between points. After a crash, the new process continues behind the trial that crashed, and `carried` has the doubtful keys. */
+ * between points. After a crash, the new process continues behind the trial that crashed, and `carried` has the doubtful keys,
+ * each after a blank. */
 #include "effect_trials.h"
 
 #include "run/progress.h"
@@ -80,8 +81,17 @@ static void describe(const struct trial *trial, char out[LINE_BYTES])
 
 static void add_key(struct note_phrase *keys, const char *key)
 {
-	if (strstr(keys->text, PHRASE("`%s`", key)) == NULL) {
-		text_append(keys->text, sizeof(keys->text), "%s `%s`", keys->text[0] == '\0' ? "" : ",", key);
+	if (!words_have(keys->text, key)) {
+		text_append(keys->text, sizeof(keys->text), " %s", key);
+	}
+}
+
+static void print_keys(const char *keys, FILE *out)
+{
+	while (*keys == ' ') {
+		const int n = (int)strcspn(++keys, " ");
+		fprintf(out, " `%.*s`%s", n, keys, keys[n] == '\0' ? "" : ",");
+		keys += n;
 	}
 }
 
@@ -146,7 +156,9 @@ static void conclude(const struct study *study, const struct outcome *outcome)
 	}
 	fprintf(out, " on %s.", compared(study).text);
 	if (study->carried.text[0] != '\0') {
-		fprintf(out, " With more replications, these keys might show an effect:%s.", study->carried.text);
+		fputs(" With more replications, these keys might show an effect:", out);
+		print_keys(study->carried.text, out);
+		fputc('.', out);
 	}
 	if (outcome->has_printed && scenario_point(file, 0)->replications == 1) {
 		fputs(" With only one replication, the changes above may also be due to chance.", out);

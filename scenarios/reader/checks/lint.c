@@ -12,6 +12,7 @@
 #include "base/sort_order.h"
 #include "base/text_wrap.h"
 #include "scenarios/population.h"
+#include "tables/cells.h"
 #include "workloads/items.h"
 #include "workloads/rewards.h"
 #include "workloads/rule_program.h"
@@ -28,12 +29,13 @@
 struct finding {
 	struct place place;
 	char *path, *text;
-	const char *when;        /* the unsatisfied condition, as in the table; NULL: none */
-	const char *fallback;    /* the default of a key without effect; NULL: unset */
-	bool is_unused, applies; /* a key without effect; `applies`: it has an effect at another point */
-	bool of_all_points;      /* the text covers all points, and so names none */
-	bool is_full;            /* the list in the text takes no further entries */
-	size_t point;            /* the first point with this finding */
+	const char *when;          /* the unsatisfied condition, as in the table; NULL: none */
+	const char *fallback;      /* the default of a key without effect; NULL: unset */
+	bool is_unused, applies;   /* a key without effect; `applies`: it has an effect at another point */
+	bool of_all_points;        /* the text covers all points, and so names none */
+	bool is_full;              /* the list in the text takes no further entries */
+	struct name_index entries; /* of that list */
+	size_t point;              /* the first point with this finding */
 };
 
 /* Two protocols of a sweep whose messages are not comparable. A name is empty if no point has such a protocol. */
@@ -48,6 +50,7 @@ struct lint {
 	size_t n, capacity;
 	struct sweep_time time;
 	struct unequal_signing signing;
+	struct arena arena; /* of the findings' entries */
 };
 
 /* The check of one point. */
@@ -69,6 +72,7 @@ void lint_destroy(struct lint *lint)
 		free(lint->all[i].text);
 	}
 	free(lint->all);
+	arena_finish(&lint->arena);
 	free(lint);
 }
 
@@ -344,13 +348,14 @@ static void lint_rounding(
 		return;
 	}
 	snprintf(entry, sizeof(entry), " %g is %u of %u,", fraction, count, n);
+	if (finding->is_full || name_index_find(&finding->entries, entry) != NO_NAME) {
+		return;
+	}
+	name_index_add(&finding->entries, arena_strdup(&run->lint->arena, entry), &run->lint->arena);
 	if (finding->text == NULL) {
 		snprintf(text, sizeof(text), "%s is rounded to whole validators:%s", path, entry);
 	} else {
 		snprintf(text, sizeof(text), "%s,", finding->text);
-		if (finding->is_full || strstr(text, entry) != NULL) {
-			return;
-		}
 		finding->is_full = strlen(text) >= ROUNDINGS_BYTES;
 		strcat(text, finding->is_full ? " and so on," : entry);
 	}

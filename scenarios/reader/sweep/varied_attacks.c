@@ -9,6 +9,7 @@
 #include "attacks/own_params.h"
 #include "base/facts.h"
 #include "base/text_wrap.h"
+#include "tables/cells.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -21,6 +22,7 @@ struct rewriter {
 	struct arena arena;
 	struct diagnostics *ignored;
 	const struct tree *attacks; /* those of the root, as a list; NULL: none */
+	struct name_index limits;   /* the keys that the variation lists */
 };
 
 /* What a swept key names: `attacks`, `attacks.0`, or `attacks.0.PARAM`. */
@@ -105,7 +107,9 @@ static bool is_kept(const struct rewriter *rewriter, size_t point, size_t i, con
 static void add_limit(struct rewriter *rewriter, const char *name)
 {
 	struct note_phrase *limits = &rewriter->variation->limits;
-	if (!words_have("kind fraction count nodes confidence", name) && !strstr(limits->text, PHRASE("`%s`", name))) {
+	if (!words_have("kind fraction count nodes confidence", name) &&
+		name_index_find(&rewriter->limits, name) == NO_NAME) {
+		name_index_add(&rewriter->limits, name, &rewriter->arena);
 		text_append(limits->text, sizeof(limits->text), "%s`%s`", limits->text[0] != '\0' ? " and " : "", name);
 	}
 }

@@ -2,6 +2,7 @@
 #include "params.h"
 
 #include "base/other_names.h"
+#include "tables/cells.h"
 
 #include <string.h>
 
@@ -19,16 +20,20 @@ struct words {
 	char text[600];
 	size_t n;
 	const char *swept; /* a key that is added to each place, as a dotted path; NULL: none */
+	bool is_full;
+	struct name_index places; /* those that add_registry has added */
+	struct arena arena;       /* of `places` */
 };
 
 static void words_add(struct words *words, const char *word)
 {
 	size_t n = strlen(word);
+	if (words->is_full) {
+		return;
+	}
 	if (words->n + n + 8 > sizeof(words->text)) {
-		if (words->n < sizeof(words->text) && strcmp(words->text + words->n - 3, "...") != 0) {
-			memcpy(words->text + words->n, ", ...", 6);
-			words->n += 5;
-		}
+		memcpy(words->text + words->n, ", ...", 6);
+		words->is_full = true;
 		return;
 	}
 	if (words->n) {
@@ -65,7 +70,8 @@ static void add_registry(
 	if (n_with > 0) {
 		char place[sizeof(names.text) + 240];
 		snprintf(place, sizeof(place), n_with < n ? "%s (%s)" : "%s", place_text(out, path).text, names.text);
-		if (!strstr(out->text, place)) {
+		if (name_index_find(&out->places, place) == NO_NAME) {
+			name_index_add(&out->places, arena_strdup(&out->arena, place), &out->arena);
 			words_add(out, place);
 		}
 	}
@@ -141,6 +147,7 @@ static void suggest_place(
 	if (found.n) {
 		snprintf(out, size, swept ? "write %s" : "it belongs under %s", found.text);
 	}
+	arena_finish(&found.arena);
 }
 
 /* Finds the keys of a section. Returns the number of names. */
