@@ -21,39 +21,43 @@ static struct watched {
 	const struct synod_module *module;
 	uint64_t variables; /* their digest after loading */
 	bool calls_generator;
-	bool has_changed_elsewhere; /* in the process of a worker, or of an earlier result */
+	bool has_changed_elsewhere; /* in the process of a worker */
 } watched[MODULES_MAX];
 static size_t n_watched;
-static struct note_list kept; /* from loading, and from results */
+static struct note_list kept;    /* from loading, and from results */
+static struct note_list adopted; /* the notes on variables of results whose runs take the place of new ones */
 
 static bool has_changed(const struct watched *one)
 {
 	return system_library_variables(one->module) != one->variables;
 }
 
-static struct note_record note_on_variables(const struct watched *one)
-{
-	return NOTE("module-variable", one->module->name);
-}
-
-static void warn(const struct note_record *note)
-{
-	fprintf(stderr, "synod: warning: %s\n", note->text);
-}
-
-static void warn_of_variables(void)
+static void add_notes_on_variables(struct note_list *notes)
 {
 	for (size_t i = 0; i < n_watched; i++) {
 		if (watched[i].has_changed_elsewhere || has_changed(&watched[i])) {
-			const struct note_record note = note_on_variables(&watched[i]);
-			warn(&note);
+			note_list_put(notes, NOTE("module-variable", watched[i].module->name));
 		}
 	}
 }
 
+static void warn(const char *text)
+{
+	fprintf(stderr, "synod: warning: %s\n", text);
+}
+
+static void warn_of_variables(void)
+{
+	add_notes_on_variables(&adopted);
+	for (size_t i = 0; i < adopted.n; i++) {
+		warn(adopted.all[i].text);
+	}
+	note_list_finish(&adopted);
+}
+
 static void warn_and_keep(struct note_record note)
 {
-	warn(&note);
+	warn(note.text);
 	note_list_put(&kept, note);
 }
 
@@ -84,7 +88,7 @@ void module_notes_watch(const struct synod_module *module, const char *path)
 	char source[PATH_MAX];
 	if (find_source(module->name, path, source) && module_source_is_newer(source, path)) {
 		const struct note_record note = NOTE("module-stale", module->name);
-		warn(&note); /* the times of files must not reach a result */
+		warn(note.text); /* the times of files must not reach a result */
 	}
 }
 
@@ -122,42 +126,42 @@ bool modules_keep_state_elsewhere(void)
 			return true;
 		}
 	}
-	return false;
+	return adopted.n > 0;
 }
 
-static void copy_notes(const struct note_list *from, struct note_list *to)
+/* Copies the notes whose code begins with `prefix`. */
+static void copy_notes(const struct note_list *from, const char *prefix, struct note_list *to)
 {
 	for (size_t i = 0; i < from->n; i++) {
-		if (strncmp(from->all[i].record, CODE_PREFIX, strlen(CODE_PREFIX)) == 0) {
+		if (strncmp(from->all[i].record, prefix, strlen(prefix)) == 0) {
 			note_list_add(to, from->all[i].record, from->all[i].text);
 		}
 	}
 }
 
-void module_notes_keep(const struct results_header *header)
+static void copy_stored(const struct results_header *header, const char *prefix, struct note_list *to)
 {
 	struct note_list stored = {0};
 	note_list_read_lines(&stored, header->notes == NULL ? "" : header->notes, header->note_records);
-	copy_notes(&stored, &kept);
+	copy_notes(&stored, prefix, to);
 	note_list_finish(&stored);
+}
+
+void module_notes_keep(const struct results_header *header)
+{
+	copy_stored(header, CODE_PREFIX, &kept);
 }
 
 void module_notes_adopt(const struct results_header *header)
 {
 	module_notes_keep(header);
-	for (size_t i = 0; i < n_watched && header->notes != NULL; i++) {
-		watched[i].has_changed_elsewhere |= strstr(header->notes, note_on_variables(&watched[i]).text) != NULL;
-	}
+	copy_stored(header, "module-variable", &adopted);
 }
 
 void module_notes_add(struct note_list *notes)
 {
-	copy_notes(&kept, notes);
-	for (size_t i = 0; i < n_watched; i++) {
-		if (watched[i].has_changed_elsewhere || has_changed(&watched[i])) {
-			note_list_put(notes, note_on_variables(&watched[i]));
-		}
-	}
+	copy_notes(&kept, CODE_PREFIX, notes);
+	add_notes_on_variables(notes);
 }
 
 bool module_has_protocol(const char *name)
