@@ -129,8 +129,8 @@ double shipped_seconds(const char *name)
 
 char *shipped_machine(void)
 {
-	char *text = shipped_text(TIMES), *machine = text == NULL ? NULL : strstr(text, " on ");
-	machine = must(machine == NULL ? strdup("an unknown machine") : strndup(machine + 4, strcspn(machine + 4, "\n")));
+	char *text = shipped_text(TIMES), *machine = text == NULL ? NULL : strchr(text, ','); /* the second heading */
+	machine = must(machine == NULL ? strdup("an unknown machine") : strndup(machine + 1, strcspn(machine + 1, "\n")));
 	free(text);
 	return machine;
 }

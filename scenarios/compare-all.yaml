@@ -14,7 +14,7 @@ workload: {kind: requests, size: 200 B, clients: 1}
 stop: {time: 12 s}
 warmup: 1 s
 sweep:
-  workload.clients: [1, 2000]       # `synod new` writes [1, 100]
+  workload.clients: [1, 2000]       # synod-new: [1, 100]
   faults:
     - []
     - [{kind: crash, nodes: [0], from: 4 s}]

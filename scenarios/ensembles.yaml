@@ -12,7 +12,7 @@
 title: Robust aggregation and ensembles
 seed: 12
 replications: 10
-stop: {items: 100}                  # `synod new` writes {items: 200}
+stop: {items: 100}                  # synod-new: {items: 200}
 validators: 15
 protocol: raft
 network:

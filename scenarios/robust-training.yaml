@@ -10,7 +10,7 @@
 title: Robust training on non-IID data
 seed: 32
 replications: 3
-stop: {items: 100}                  # `synod new` writes {items: 30}
+stop: {items: 100}                  # synod-new: {items: 30}
 validators: 10
 protocol: raft
 network:

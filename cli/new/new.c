@@ -23,8 +23,8 @@
 #include <string.h>
 
 #define SECONDS_MAX 3.5 /* of processor time */
-/* Behind a value of a shipped scenario: the value that makes it small enough. */
-#define SMALLER "# `synod new` writes "
+/* A tag behind a value of a shipped scenario. The value that makes the scenario small enough follows it. */
+#define SMALLER "# synod-new: "
 
 static const struct option_spec options[] = {
 	{"--like", NULL, "SCENARIO",

@@ -25,7 +25,7 @@
 #     synod run bitcoin -j 2 --set 'stop.time=6000000 s' --set validators=2000
 title: Bitcoin with 20,000 nodes
 stop: {time: 60000 s}
-validators: 20000   # `synod new` writes 2000
+validators: 20000   # synod-new: 2000
 protocol:
   kind: nakamoto
   interval: 10 min

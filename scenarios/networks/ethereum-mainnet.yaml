@@ -22,7 +22,7 @@
 #     synod run networks/ethereum-mainnet.yaml --set validators=100 --set stop.time=1536s
 title: Ethereum with a million validators
 stop: {time: 48 s}
-validators: 10000   # `synod new` writes 500
+validators: 10000   # synod-new: 500
 protocol:
   kind: gasper
   keys: 1000000

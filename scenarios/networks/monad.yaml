@@ -11,7 +11,7 @@
 title: MonadBFT with 200 validators in nine regions
 stop: {time: 10 s}
 warmup: 2 s
-validators: 200   # `synod new` writes 25
+validators: 200   # synod-new: 25
 protocol: {kind: monadbft, vote_pace: 300 ms, batch: 3750}
 replies: proposer
 node: {like: server, crypto: secp256k1}

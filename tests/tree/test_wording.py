@@ -27,7 +27,6 @@ EXCEPTIONS = {
     "cli/new/new.c": "it reads the commands in the comments of scenarios",
     "cli/argument_errors.c": "it reads the commands in a usage text",
     "cli/list/references.c": "it reads BibTeX",
-    "cli/shipped_scenarios.c": "it reads a heading of scenarios/seconds.csv",
     "analysis/rankings/attack_ranking.c": "it reads YAML",
     "base/vocabulary/facts.c": "it reads the language of facts",
     "cli/list/list_facts.c": "it reads the language of facts",
