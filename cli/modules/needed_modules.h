@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+/* Users' files contain these words, so they must not change (docs/reference/stored-settings.md). */
 #define MODULES_COMMENT "# This scenario ran with the modules "
 
 /* The name of the first module of `wanted` that `present` lacks, with its length in *n; NULL if there is none. Both are the

@@ -141,6 +141,7 @@ TEST(a_missing_module_is_named_wherever_a_result_runs_again)
 		   "$INSTALLED explore seven.yaml --module seven.so --worst mae --liars 1 --runs 8 -o w && "
 		   "$INSTALLED pack seven.h5 && python3 -m zipfile -e seven.zip unpacked",
 		0, NULL);
+	expect("grep '^# This scenario ran with the modules seven ' shown.yaml", 0, NULL); /* a fixed format */
 	expect("$INSTALLED explore seven.yaml --module seven.so --beyond --first -o found", 1, NULL);
 	for (size_t i = 0; i < sizeof(scenarios) / sizeof(*scenarios); i++) {
 		setenv("SCENARIO", scenarios[i], 1);
