@@ -351,7 +351,7 @@ static void lint_rounding(
 	if (finding->is_full || name_index_find(&finding->entries, entry) != NO_NAME) {
 		return;
 	}
-	name_index_add(&finding->entries, arena_strdup(&run->lint->arena, entry), &run->lint->arena);
+	name_index_add(&finding->entries, entry, &run->lint->arena);
 	if (finding->text == NULL) {
 		snprintf(text, sizeof(text), "%s is rounded to whole validators:%s", path, entry);
 	} else {

@@ -71,7 +71,7 @@ static void add_registry(
 		char place[sizeof(names.text) + 240];
 		snprintf(place, sizeof(place), n_with < n ? "%s (%s)" : "%s", place_text(out, path).text, names.text);
 		if (name_index_find(&out->places, place) == NO_NAME) {
-			name_index_add(&out->places, arena_strdup(&out->arena, place), &out->arena);
+			name_index_add(&out->places, place, &out->arena);
 			words_add(out, place);
 		}
 	}
