@@ -22,7 +22,7 @@ for list in $("$1" list | sed -n 's/^\([a-z]*\) .*/\1/p') keys; do
 done
 for protocol in $("$1" list protocols | sed -n '/external/d; s/^  \([a-z-]*\): .*/\1/p'); do
 	echo "messages/$protocol" $("$1" trace textbook-pbft --set sweep=none --set protocol="$protocol" --kind '?' 2>&1 |
-		sed -n 's/.*there are//; s/,//gp')
+		sed -n 's/,//g; s/.*there are//p')
 done
 for command in $("$1" --help | sed -n 's/^  \([a-z]*\) .*/\1/p'); do
 	echo "commands/$command is" $("$1" "$command" --help | grep '^  -' | grep -o '^  -[a-z]\>\|--[a-z-]*' | sort -u)
