@@ -115,7 +115,7 @@ TEST(wrong_values_do_not_reach_the_code_that_uses_them)
 {
 	expect("$SYNOD check b.yaml --set node.cores=0", 1, "node.cores must be a whole number from 1 to 1024");
 	expect("$SYNOD check b.yaml --set 'workload={kind: uptime, profiles: [good, slow]}'", 1,
-		"workload.profiles must name only good, ok and noisy, but entry 2");
+		"workload.profiles: must name only good, ok and noisy, but entry 2");
 }
 
 TEST(commands_get_hints)

@@ -34,8 +34,6 @@ EXCEPTIONS = {
     "scenarios/reader/checks/when.c": "it reads the conditions of parameters",
     "tables/columns.c": "it reads the declarations of columns",
     "analysis/figures/gnuplot/gnuplot_script.c": "it cuts an overlong caption after a sentence, whatever its words",
-    "scenarios/reader/values/params.c":
-        "it puts a colon between a key and a plugin's error, unless they form one sentence",
 }
 
 

@@ -692,8 +692,8 @@ bool finish_plugin(struct reader *reader, const struct plugin_value *value, cons
 	const struct tree *at = name ? tree_get(tree, name) : NULL;
 	const struct key_path below = {path, name, 0};
 	const struct note_phrase rule = note_phrase("%s %s", path_text(name ? &below : path).text, value->plugin->name);
-	diagnostics_wrong_value(reader->diagnostics, at ? at->place : place, rule.text, "%s%s %s",
-		path_text(name ? &below : path).text, strncmp(error, "must ", 5) ? ":" : "", error);
+	diagnostics_wrong_value(
+		reader->diagnostics, at ? at->place : place, rule.text, "%s: %s", path_text(name ? &below : path).text, error);
 	return false;
 }
 

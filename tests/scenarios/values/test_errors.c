@@ -283,7 +283,7 @@ static const struct mistake mistakes[] = {
 	/* plugins */
 	{"validators: 4\nprotocol: {batch: 8}\nworkload: requests", "2:11", "protocol needs a `kind`: which protocol?"},
 	{"validators: 4\nprotocol: {kind: pbft, quorum: 5}\nworkload: requests", "2:32",
-		"protocol.quorum must be at most 4"},
+		"protocol.quorum: must be at most 4"},
 	{REQUESTS "network: 5", "4:10", "network must be a map of keys"},
 	{"validators: 4\nprotocol: {kind: raft, initial_leader: nobody}\nworkload: requests", "2:40",
 		"protocol.initial_leader must be one of first, none, got nobody"},
