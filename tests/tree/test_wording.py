@@ -23,7 +23,7 @@ EXCEPTIONS = {
     "analysis/runs/stated_units.c": "it reads the user's labels",
     "scenarios/reader/values/values.c": "it reads the user's values",
     "tables/source_names.c": "it reads the user's headings",
-    "cli/list/list_scenarios.c": "it reads the comments of scenarios",
+    "cli/list/list_scenarios.c": "it cuts the question out of a scenario's comment, whatever its words",
     "cli/new/new.c": "it reads the commands in the comments of scenarios",
     "cli/argument_errors.c": "it reads the commands in a usage text",
     "cli/list/references.c": "it reads BibTeX",
