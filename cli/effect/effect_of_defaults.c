@@ -163,9 +163,11 @@ static void conclude(const struct study *study, const struct outcome *outcome)
 	if (outcome->has_printed && scenario_point(file, 0)->replications == 1) {
 		fputs(" With only one replication, the changes above may also be due to chance.", out);
 	}
+	fputs("\nNot varied:", out);
+	print_keys(outcome->untried.text, out);
 	fprintf(out,
-		"\nNot varied:%s%s on/off settings, most settings with named options, the load, the learning rate, and numbers whose default is 0.\n",
-		outcome->untried.text, outcome->untried.text[0] != '\0' ? "," : "");
+		"%s on/off settings, most settings with named options, the load, the learning rate, and numbers whose default is 0.\n",
+		outcome->untried.text[0] != '\0' ? "," : "");
 	text_wrap_end(&wrapping, 0);
 }
 

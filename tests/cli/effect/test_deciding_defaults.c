@@ -606,3 +606,13 @@ TEST(the_legend_has_the_assumptions_of_jobs_and_uptime)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+TEST(the_conclusion_lists_each_doubtful_or_untried_key_once)
+{
+	write_file("lossy.yaml",
+		"validators: 4\nprotocol: raft\nworkload: requests\n"
+		"network: {latency: {kind: exponential, mean: 10 ms}, loss: 0.05}\nstop: {items: 30}\nreplications: 3\n");
+	expect("COLUMNS=999 $SYNOD effect lossy.yaml --defaults", 0,
+		"might show an effect: `protocol.retransmit`, `protocol.heartbeat`, `workload.client_timeout`.\n"
+		"Not varied: `protocol.window`, on/off");
+}
