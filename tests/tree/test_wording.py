@@ -19,15 +19,14 @@ EXCEPTIONS = {
     "base/process.c": "it reads the errors of other programs",
     "scenarios/reader/yaml/yaml_syntax_errors.c": "it reads the errors of libyaml",
     "sim/script/script.c": "it reads the errors of Lua",
-    "workloads/aggregators/lua.c": "it reads the errors of Lua",
+    "workloads/scripts/context.c": "it reads the errors of Lua",
     "analysis/runs/stated_units.c": "it reads the user's labels",
     "scenarios/reader/values/values.c": "it reads the user's values",
     "tables/source_names.c": "it reads the user's headings",
-    "cli/list/list_scenarios.c": "it reads the comments of scenarios",
+    "cli/list/list_scenarios.c": "it cuts the question out of a scenario's comment, whatever its words",
     "cli/new/new.c": "it reads the commands in the comments of scenarios",
     "cli/argument_errors.c": "it reads the commands in a usage text",
     "cli/list/references.c": "it reads BibTeX",
-    "cli/shipped_scenarios.c": "it reads a heading of scenarios/seconds.csv",
     "analysis/rankings/attack_ranking.c": "it reads YAML",
     "base/vocabulary/facts.c": "it reads the language of facts",
     "cli/list/list_facts.c": "it reads the language of facts",
@@ -35,8 +34,6 @@ EXCEPTIONS = {
     "scenarios/reader/checks/when.c": "it reads the conditions of parameters",
     "tables/columns.c": "it reads the declarations of columns",
     "analysis/figures/gnuplot/gnuplot_script.c": "it cuts an overlong caption after a sentence, whatever its words",
-    "scenarios/reader/values/params.c":
-        "it puts a colon between a key and a plugin's error, unless they form one sentence",
 }
 
 
