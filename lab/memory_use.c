@@ -11,7 +11,6 @@
 #include "progress.h"
 #include "replicas/retention.h"
 #include "base/poison.h"
-#include "base/marker_words.h"
 #include "watch/watch.h"
 
 #define MIB 1048576.0
@@ -97,8 +96,9 @@ void memory_check(struct lab *lab)
 	if (all->bytes_max > 0 && bound != INT64_MAX && bytes > all->bytes_max / all->n_jobs) {
 		uint64_t taken = memory_resident();
 		if (taken > all->bytes_max) {
+			note_list_put(&lab->measure->findings.notes, NOTE("machine-memory"));
 			end_run(lab, VERDICT_LIMIT,
-				"memory: this run uses %.6g MiB, and the whole program %.6g MiB; " MARKER_MACHINE_LIMIT " is %.6g MiB",
+				"memory: this run uses %.6g MiB, and the whole program %.6g MiB; the limit on this machine is %.6g MiB",
 				(double)bytes / MIB, (double)taken / MIB, (double)all->bytes_max / MIB);
 			return;
 		}

@@ -18,6 +18,9 @@ const struct note_declaration declared_notes[] = {
 		"some clients never got an answer, for example {client}. They may have been cut off, ignored or too slow. "
 		"Throughput, availability and costs were measured only until the last request arrived, so they leave out "
 		"the later waiting. Check the KPI `unanswered` before you compare runs"),
+	ON_RUN("machine-memory", HIGH, "",
+		"this machine ran out of memory, so the run was stopped early, and its result depends on the machine. Run "
+		"the scenario again with fewer jobs or on a larger machine, and synod repeats only such runs"),
 	ON_RUN("not-converged", HIGH, "changed_rate",
 		"the run ended before the replicas had converged, so some answers might still have changed, and "
 		"`changed_rate` may be too low. Let the run continue for longer after the last fault"),
