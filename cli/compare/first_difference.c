@@ -11,7 +11,6 @@
 #include "argument_errors.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "base/marker_words.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -189,7 +188,7 @@ static const char *caveat_of(const struct first_difference *first)
 	if (first->has_other_data && first->is_in_trace) {
 		return "A data file has changed. Models, attacks and defaults may use all of its rows, so the cause may be in the row of another item.";
 	}
-	if (strstr(a->step, MARKER_ATTACKED) != NULL && (a->has_probing_attack || b->has_probing_attack)) {
+	if (a->follows_attacks && (a->has_probing_attack || b->has_probing_attack)) {
 		return "An attack chooses its values by testing them against the scorer and the aggregator, so a change in either of these can appear first in the attacker's report.";
 	}
 	if (a->has_validation || b->has_validation) {

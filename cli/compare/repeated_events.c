@@ -108,6 +108,7 @@ static void send_words(struct sender *sender, const struct trace_event *event)
 	words.item = has_item ? (double)event->item : (double)NAN;
 	snprintf(words.step, sizeof(words.step), "%s", event->step != NULL ? event->step->name : trace_words[event->what]);
 	words.is_data = is_data(event);
+	words.follows_attacks = event->step != NULL && event->step->follows_attacks;
 	words.is_of_sender = event->step != NULL && event->step->sender != NODE_NONE;
 	if (words.is_of_sender) {
 		trace_name_sender(event->step, words.node);

@@ -26,7 +26,7 @@ struct event_words {
 	char node[24], step[32];
 	char details[1024];
 	bool is_of_sender; /* `node` owns the report; otherwise it is the place of the event */
-	bool is_data, has_probing_attack, has_rewards, has_validation;
+	bool is_data, follows_attacks, has_probing_attack, has_rewards, has_validation;
 };
 
 #define ALL_MARKS UINT64_MAX

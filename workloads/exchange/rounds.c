@@ -271,7 +271,7 @@ static void send_value(struct exchange *exchange, struct exchange_series *series
 		value->row = take_numbers(&exchange->free_rows, user->dims, outside_arena(exchange->outside));
 		if (user->step != NULL) {
 			user->step(user->context, series, node->id, value->row);
-			mixing_trace(exchange, series, "trained model", node->id, node->id, value->row);
+			mixing_trace(exchange, series, "trained model", node->id, node->id, value->row, false);
 		} else {
 			memcpy(value->row, series->rows + (size_t)node->id * user->dims, user->dims * sizeof(*value->row));
 		}

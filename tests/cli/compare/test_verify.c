@@ -119,6 +119,16 @@ TEST(a_list_of_machines_is_spelled_out)
 	expect("$SYNOD diff alike.h5 mixed.h5 --json", 1, "\"a\": [\"laptop\"], \"b\": [\"listed\"]");
 }
 
+TEST(a_probing_attack_shows_a_change_of_the_defence_first)
+{
+	write_file("probe.yaml",
+		"validators: 7\nprotocol: none\nworkload: readings\naggregator: median\nstop: {items: 3}\n"
+		"replications: 1\nattacks: [{kind: adaptive, nodes: [0, 1]}]\n");
+	expect(
+		"$SYNOD run probe.yaml -q -o median.h5 && $SYNOD run probe.yaml -q --set aggregator=mean -o mean.h5", 0, NULL);
+	expect("$SYNOD diff median.h5 mean.h5 --first", 1, "An attack chooses its values by testing them");
+}
+
 #define IGNORING_CHILDREN \
 	"python3 -c 'import os, signal, sys; signal.signal(signal.SIGCHLD, signal.SIG_IGN); os.execv(sys.argv[1], sys.argv[1:])' "
 

@@ -4,7 +4,6 @@
 #include "sampled_clients.h"
 
 #include "workloads/decision_listener.h"
-#include "base/marker_words.h"
 
 static struct value_step gradient_step(const struct outside *outside, const struct fl_nodes *training,
 	const struct version *version, uint32_t seat, const char *name, const float *values)
@@ -22,13 +21,29 @@ void trace_gradient(const struct outside *outside, const struct fl_nodes *traini
 	}
 }
 
+static struct value_step attacked_step(const struct outside *outside, const struct fl_nodes *training,
+	const struct version *version, uint32_t seat, const float *values)
+{
+	struct value_step step = gradient_step(outside, training, version, seat, "attacked gradient", values);
+	step.follows_attacks = true;
+	return step;
+}
+
+void trace_attacked_gradient(const struct outside *outside, const struct fl_nodes *training,
+	const struct version *version, uint32_t seat, const float *values)
+{
+	if (steps_are_wanted(outside)) {
+		step_tell(outside, attacked_step(outside, training, version, seat, values));
+	}
+}
+
 void trace_sent_gradient(const struct outside *outside, const struct fl_nodes *training, const struct version *version,
 	uint32_t seat, const float *values)
 {
 	if (!steps_are_wanted(outside)) {
 		return;
 	}
-	struct value_step step = gradient_step(outside, training, version, seat, MARKER_ATTACKED " gradient", values);
+	struct value_step step = attacked_step(outside, training, version, seat, values);
 	step.is_routine = !training->attacked[seat];
 	if (step.of_client && step.is_routine) {
 		return; /* without attacks, sampled clients do not pass through this step */

@@ -7,6 +7,9 @@
 /* A gradient that the seat has computed, or will send, for this version. */
 void trace_gradient(const struct outside *outside, const struct fl_nodes *training, const struct version *version,
 	uint32_t seat, const char *name, const float *values);
+/* The gradient that an attacker sends to one audience. */
+void trace_attacked_gradient(const struct outside *outside, const struct fl_nodes *training,
+	const struct version *version, uint32_t seat, const float *values);
 /* The gradient of a seat after the attacks, which may have left it unchanged. */
 void trace_sent_gradient(const struct outside *outside, const struct fl_nodes *training, const struct version *version,
 	uint32_t seat, const float *values);

@@ -37,10 +37,11 @@ struct value_step {
 	uint32_t n;
 	const double *numbers; /* NULL: they are in `singles` */
 	const float *singles;
-	bool is_data;    /* it comes from the source of the data, without a model or an attack */
-	bool of_client;  /* the sender is a sampled client of a training */
-	bool is_routine; /* it matters only if another run differs in it, as for a report that is not rejected */
-	bool is_unused;  /* no part of the run reads its numbers, so they may not have been computed */
+	bool follows_attacks; /* the attacks have just had their turn, and may have changed its numbers */
+	bool is_data;         /* it comes from the source of the data, without a model or an attack */
+	bool of_client;       /* the sender is a sampled client of a training */
+	bool is_routine;      /* it matters only if another run differs in it, as for a report that is not rejected */
+	bool is_unused;       /* no part of the run reads its numbers, so they may not have been computed */
 };
 
 static inline double value_step_number(const struct value_step *step, uint32_t k)
