@@ -21,6 +21,11 @@ struct point_settings *older_settings_repair(struct results_file *file);
 bool older_runs_repair(const struct results_header *header, const struct table_schema *schema, const struct block *runs,
 	struct table_schema *new_schema, struct block *new_runs);
 
+/* Copies a table of faults or violations, and adds the columns of codes that the file does not store. The caller finishes the
+ * schema and the block. False: the table needs no repair. */
+bool older_codes_add(enum table_id table, const struct table_schema *schema, const struct block *rows,
+	struct table_schema *new_schema, struct block *new_rows);
+
 /* Journals up to 0.2 store only a hash of their program (journal_hash_build). Returns its release, such as "synod 0.2.0", or
  * NULL for any other program. */
 const char *older_journal_release(uint64_t hash_build);

@@ -43,6 +43,9 @@ struct table_reader {
 	uint64_t n_rows;
 	bool loaded;
 	struct block block; /* the whole table, after its first use */
+	/* The table with the columns that its release did not store. It has no columns if the stored table has them all. */
+	struct table_schema repaired_schema;
+	struct block repaired;
 };
 
 struct results_file {
@@ -53,9 +56,6 @@ struct results_file {
 	struct point_settings *settings; /* after their first use */
 	struct table_reader tables[TABLES_MAX];
 	struct file_repairs repairs;
-	/* The table of runs with the columns that its release did not store. It has no columns if the stored table has them all. */
-	struct table_schema repaired_schema;
-	struct block repaired_runs;
 };
 
 /* --- Texts and numbers --- */
@@ -517,13 +517,13 @@ void results_close(struct results_file *file)
 		}
 		block_finish(&it->block);
 		schema_finish(&it->schema);
+		block_finish(&it->repaired);
+		schema_finish(&it->repaired_schema);
 		free(it->fields);
 	}
 	if (file->file >= 0) {
 		H5Fclose(file->file);
 	}
-	block_finish(&file->repaired_runs);
-	schema_finish(&file->repaired_schema);
 	free((void *)(uintptr_t)file->repairs.stored_scenario);
 	settings_destroy(file->settings);
 	header_finish(&file->header);
@@ -708,17 +708,19 @@ const struct block *results_table(
 	struct results_file *file, enum table_id table, const struct table_schema **schema, struct results_error *error)
 {
 	const struct block *stored = stored_table(file, table, schema, error);
-	if (stored == NULL || table != TABLE_RUNS) {
-		return stored;
+	if (stored == NULL) {
+		return NULL;
 	}
-	const bool is_repaired = file->repaired_schema.n_columns > 0 ||
-		older_runs_repair(
-			&file->header, results_schema(file, table), stored, &file->repaired_schema, &file->repaired_runs);
+	struct table_reader *it = &file->tables[table];
+	const bool is_repaired = it->repaired_schema.n_columns > 0 ||
+		(table == TABLE_RUNS
+				? older_runs_repair(&file->header, &it->schema, stored, &it->repaired_schema, &it->repaired)
+				: older_codes_add(table, &it->schema, stored, &it->repaired_schema, &it->repaired));
 	if (!is_repaired) {
 		return stored;
 	}
 	if (schema) {
-		*schema = &file->repaired_schema;
+		*schema = &it->repaired_schema;
 	}
-	return file->repaired_runs.n_rows > 0 ? &file->repaired_runs : stored;
+	return it->repaired.n_rows > 0 ? &it->repaired : stored;
 }

@@ -2,7 +2,6 @@
 #include "show_row.h"
 
 #include "base/text.h"
-#include "base/marker_words.h"
 #include "reader.h"
 
 #include <inttypes.h>
@@ -18,8 +17,8 @@
  * without an explanation. */
 static const struct {
 	const char *invariant, *broken, *value_a, *value_b;
-	bool hexadecimal; /* a digest; otherwise a number */
-	const char *part; /* NULL, or a text that the file's own description must contain */
+	bool hexadecimal;  /* a digest; otherwise a number */
+	const char *check; /* the code in the column `check`; NULL: any */
 } meanings[] = {
 	{"agreement", "two honest validators hold different batches in one instance", "the first holds digest",
 		"the second", true},
@@ -27,7 +26,7 @@ static const struct {
 		"transactions submitted so far:", false},
 	{"external-validity", "a value was committed that too many validators had refused", "approved by",
 		"needed:", false},
-	{"integrity", "", NULL, "digest of the batch:", true, MARKER_UNCOMMITTED},
+	{"integrity", "", NULL, "digest of the batch:", true, "uncommitted"},
 	{"integrity", "an instance is executed twice", "already executed up to instance", "executed now:", false},
 	{"slashing", "an honest validator has signed two votes for which it can be slashed",
 		"epoch of one vote:", "of the other:", false},
@@ -40,8 +39,8 @@ static const struct {
 	{"commit-order", "the commit index fell", "it was", "now", false},
 	{"exactly-once", "a transaction was proposed again", "first executed in instance",
 		"number of the transaction:", false},
-	{"durability", "", "number of the transaction:", "executed up to instance", false, MARKER_ALL_EXECUTED},
-	{"durability", "", "the client received digest", "committed is", true, MARKER_OTHER_BATCH},
+	{"durability", "", "number of the transaction:", "executed up to instance", false, "lost-transaction"},
+	{"durability", "", "the client received digest", "committed is", true, "other-batch"},
 	{"finality", "final instances were reverted", "executed up to instance", "reverted from instance", false},
 	{"state", "equal batches led to different states", "digest of the first state:", "of the second:", true},
 	{"liveness", "no item was accepted in time", "waiting items:", "all items:", false},
@@ -96,7 +95,7 @@ static void print_values(const struct show_row *row, FILE *out)
 	}
 	for (size_t i = 0; i < sizeof(meanings) / sizeof(meanings[0]); i++) {
 		if (strcmp(meanings[i].invariant, invariant) != 0 ||
-			(meanings[i].part != NULL && strstr(detail, meanings[i].part) == NULL)) {
+			(meanings[i].check != NULL && strcmp(meanings[i].check, row_string(row, "check")) != 0)) {
 			continue;
 		}
 		const char *words[] = {meanings[i].value_a, meanings[i].value_b};

@@ -1,8 +1,6 @@
 #include "trace_figure.h"
 
 #include "base/memory.h"
-#include "base/marker_words.h"
-#include "base/text_ends.h"
 
 #include "engine/world.h"
 
@@ -408,16 +406,16 @@ static void believes(struct trace_figure *trace, const struct trace_event *event
 	life->leader = event->peer;
 }
 
-static void fault(struct trace_figure *trace, const struct trace_event *event, bool in_window)
+static void crashes_or_restarts(struct trace_figure *trace, const struct trace_event *event, bool in_window)
 {
 	struct lifeline *life = &trace->lives[event->node];
-	if (strcmp(event->text, MARKER_CRASH) == 0) {
+	if (fault_opens(event->fault)) {
 		end_lead(trace, event->node, event->at_ns);
 		life->down_ns = event->at_ns;
 		if (in_window) {
 			add_mark(trace, event, SPACE_TIME_CRASH);
 		}
-	} else if (strcmp(event->text, MARKER_RESTART) == 0) {
+	} else {
 		end_crash(trace, event->node, event->at_ns);
 		if (in_window) {
 			add_mark(trace, event, SPACE_TIME_RESTART);
@@ -429,13 +427,14 @@ static void fault(struct trace_figure *trace, const struct trace_event *event, b
 /* Adds all faults without marks of their own. Their lifelines are set at the end. */
 static void befalls(struct trace_figure *trace, const struct trace_event *event)
 {
-	if (trace->focuses && text_begins(event->text, MARKER_RULE)) {
+	if (trace->focuses && trace_is_fault(event, FAULT_OF_RULE)) {
 		return; /* a rule shows in its messages */
 	}
 	struct space_time_fault *fault = ADD(trace, faults);
 	fault->at_s = seconds(event->at_ns);
 	fault->line = event->node == NODE_NONE ? SIZE_MAX : event->node;
-	snprintf(fault->text, sizeof(fault->text), "%s", event->text);
+	fault->phase = event->fault->phase;
+	snprintf(fault->name, sizeof(fault->name), "%s", event->fault->name);
 }
 
 static void on_event(void *context, const struct trace_event *event)
@@ -445,11 +444,9 @@ static void on_event(void *context, const struct trace_event *event)
 	bool at_node = event->node != NODE_NONE;
 	if (at_node && event->what == TRACE_STATE) {
 		believes(trace, event, in_window);
-	} else if (at_node && event->what == TRACE_FAULT) {
-		fault(trace, event, in_window);
-	}
-	if (event->what == TRACE_FAULT && strcmp(event->text, MARKER_CRASH) != 0 &&
-		strcmp(event->text, MARKER_RESTART) != 0) {
+	} else if (trace_is_fault(event, FAULT_OF_CRASH)) {
+		crashes_or_restarts(trace, event, in_window);
+	} else if (event->what == TRACE_FAULT && event->fault->phase != FAULT_REMARK) {
 		befalls(trace, event);
 	}
 	if (event->what == TRACE_VIOLATED && strcmp(event->text, "agreement") == 0) {
@@ -486,9 +483,9 @@ static void on_event(void *context, const struct trace_event *event)
 		}
 		break;
 	case TRACE_TIMER:
-		if (strcmp(event->text, trace_client_timeout) == 0) {
+		if (trace_is_client_timeout(event)) {
 			trace->lives[event->node].expired_ns = event->at_ns;
-		} else if (trace_is_timeout(event)) {
+		} else if (trace_is_timeout(trace->run.protocol, event)) {
 			add_mark(trace, event, SPACE_TIME_TIMEOUT);
 		}
 		break;

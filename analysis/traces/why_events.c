@@ -1,45 +1,37 @@
 #include "why_events.h"
 
 #include "base/memory.h"
-#include "base/marker_words.h"
 
 #include <inttypes.h>
 #include <string.h>
 
 #define SHOWN_MAX 8 /* of each sort, between two steps */
 
-/* The last words of the events that begin and end a fault. */
-static const char *const pairs[][2] = {{MARKER_CRASH, MARKER_RESTART}, {MARKER_PAUSE, MARKER_RESUME},
-	{MARKER_BEGINS, MARKER_ENDS}, {MARKER_DOWN, MARKER_UP}};
-
-static void pair_fault(const struct run_events *events, struct run_event *fault)
+static void end_fault(const struct run_events *events, const struct trace_event *end)
 {
-	const char *blank = strrchr(fault->text, ' '), *word = blank == NULL ? fault->text : blank + 1;
-	const size_t n_before = (size_t)(word - fault->text);
-	for (size_t k = 0; k < sizeof(pairs) / sizeof(pairs[0]); k++) {
-		if (strcmp(word, pairs[k][0]) == 0) {
-			fault->until_ns = SIM_NEVER;
-		}
-		for (size_t i = events->n; strcmp(word, pairs[k][1]) == 0 && i-- > 0;) {
-			struct run_event *open = &events->list[i];
-			if (open->until_ns == SIM_NEVER && open->node == fault->node &&
-				strncmp(open->text, fault->text, n_before) == 0 && strcmp(open->text + n_before, pairs[k][0]) == 0) {
-				open->until_ns = fault->at_ns;
-				return;
-			}
+	for (size_t i = events->n; i-- > 0;) {
+		struct run_event *open = &events->list[i];
+		if (open->until_ns == SIM_NEVER && open->node == end->node && strcmp(open->name, end->fault->name) == 0) {
+			open->until_ns = end->at_ns;
+			return;
 		}
 	}
 }
 
 void run_events_add(struct run_events *events, const struct trace_event *event)
 {
-	if (event->what != TRACE_FAULT && (event->what != TRACE_LEADS || event->planned)) {
+	if (event->what != TRACE_FAULT && (event->what != TRACE_LEADS || event->flags.planned)) {
 		return;
 	}
 	struct run_event added = {event->at_ns, event->at_ns, event->node, event->what == TRACE_FAULT};
 	if (added.is_fault) {
 		snprintf(added.text, sizeof(added.text), "%s", event->text);
-		pair_fault(events, &added);
+		if (fault_opens(event->fault)) {
+			added.until_ns = SIM_NEVER;
+			snprintf(added.name, sizeof(added.name), "%s", event->fault->name);
+		} else if (fault_closes(event->fault)) {
+			end_fault(events, event);
+		}
 	} else {
 		snprintf(added.text, sizeof(added.text), "becomes the leader of view or term %" PRIu64, event->view);
 	}

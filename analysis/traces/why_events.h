@@ -12,6 +12,7 @@ struct run_events {
 		uint32_t node;
 		bool is_fault;
 		char text[64];
+		char name[40]; /* of a fault that begins here */
 	} * list;
 	size_t n, capacity;
 	size_t n_printed;

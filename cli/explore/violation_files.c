@@ -4,8 +4,6 @@
 #include "base/file_digest.h"
 #include "base/memory.h"
 #include "base/process.h"
-#include "base/marker_words.h"
-#include "base/text_ends.h"
 #include "command.h"
 #include "modules/modules.h"
 #include "trace_figure.h"
@@ -56,7 +54,7 @@ static void note_violation(void *context, const struct trace_event *event)
 	if (event->what == TRACE_VIOLATED && event->broken_ns < shown->broken_ns) {
 		shown->broken_ns = event->broken_ns;
 	}
-	if (event->what == TRACE_COMMITTED || (event->what == TRACE_FAULT && !text_begins(event->text, MARKER_RULE)) ||
+	if (event->what == TRACE_COMMITTED || (event->what == TRACE_FAULT && !trace_is_fault(event, FAULT_OF_RULE)) ||
 		(event->what == TRACE_DROP && !shown->any_lost)) {
 		shown->changed_ns = event->at_ns;
 	}

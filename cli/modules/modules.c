@@ -157,6 +157,34 @@ static const struct plugin *with_own_names(const struct plugin *plugin, size_t s
 	return copy;
 }
 
+/* The protocol with `is_timeout` set for each timer that is named as a timeout. A copy lives as long as the program. */
+static const struct protocol *with_timeouts(const struct protocol *protocol)
+{
+	static struct arena arena;
+	unsigned n = 0;
+	while (protocol_timer(protocol, n) != NULL) {
+		n++;
+	}
+	struct timer_kind *timers = arena_array(&arena, struct timer_kind, n + 1);
+	bool differs = false;
+	for (unsigned i = 0; i < n; i++) {
+		timers[i] = protocol->words->timers[i];
+		if (!timers[i].is_timeout && timer_is_named_timeout(timers[i].name)) {
+			timers[i].is_timeout = differs = true;
+		}
+	}
+	if (!differs) {
+		return protocol;
+	}
+	struct protocol_words *words = arena_new(&arena, struct protocol_words);
+	*words = *protocol->words;
+	words->timers = timers;
+	struct protocol *copy = arena_new(&arena, struct protocol);
+	*copy = *protocol;
+	copy->words = words;
+	return copy;
+}
+
 /* The plugins that modules have added. */
 static struct {
 	char what[2 * PLUGIN_NAME_MAX]; /* its sort and its name: "aggregator midpoint" */
@@ -209,7 +237,8 @@ static bool add_all(const char *path, const struct synod_module *module, char wh
 	bool good = true;
 	size_t n = 0;
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->protocols[i] != NULL; i++, n++) {
-		good = add(&protocol_registry, &module->protocols[i]->plugin, sizeof(struct protocol), path, why);
+		good = add(
+			&protocol_registry, &with_timeouts(module->protocols[i])->plugin, sizeof(struct protocol), path, why);
 	}
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->attacks[i] != NULL; i++, n++) {
 		good = add(&attack_registry, &module->attacks[i]->plugin, sizeof(struct attack), path, why);

@@ -193,9 +193,22 @@ const char *trace_timer_name(const struct protocol *protocol, unsigned timer)
 	return name == NULL ? "timer" : name;
 }
 
-bool trace_is_timeout(const struct trace_event *event)
+bool trace_is_timeout(const struct protocol *protocol, const struct trace_event *event)
 {
-	return event->what == TRACE_TIMER && strstr(event->text, "timeout") != NULL;
+	if (event->what != TRACE_TIMER || event->timer == NODE_TIMER_CLIENT || event->timer >= MEMPOOL_TIMER_CLOSE) {
+		return false;
+	}
+	const struct timer_kind *kind = protocol_timer(protocol, event->timer);
+	if (kind != NULL) {
+		return kind->is_timeout;
+	}
+	const char *name = protocol_timer_name(protocol, event->timer); /* a module may give only names */
+	return name != NULL && timer_is_named_timeout(name);
+}
+
+bool trace_is_client_timeout(const struct trace_event *event)
+{
+	return event->what == TRACE_TIMER && event->timer == NODE_TIMER_CLIENT;
 }
 
 const char *trace_protocol_name(const struct scenario *scenario)

@@ -58,9 +58,11 @@ static void print_instance(const struct trace_text *text, const struct trace_eve
 	/* A script does not report the view of a committed block, but only the view that its validator is in. */
 	bool of_validator = text->run.protocol->plugin.from_file != NULL && event->what != TRACE_PROPOSED;
 	const char *whose = of_validator ? "while in " : "";
-	fprintf(text->out, "%s %" PRIu64 ", %s%s %" PRIu64, instance_word(&text->run), event->instance,
-		protocol_has_graph(text->run.protocol) ? "a block of " : whose, trace_view_word(text->run.protocol),
-		event->view);
+	fprintf(text->out, "%s %" PRIu64, instance_word(&text->run), event->instance);
+	if (!text->omits_views) {
+		fprintf(text->out, ", %s%s %" PRIu64, protocol_has_graph(text->run.protocol) ? "a block of " : whose,
+			trace_view_word(text->run.protocol), event->view);
+	}
 	if (text->run.protocol->external) { /* a program reports a value, which synod only compares */
 		fprintf(text->out, ": digest %04x", (unsigned)(event->digest >> 48));
 	} else if (event->n_transactions == 0) {
@@ -97,7 +99,7 @@ static void print_violation(const struct trace_text *text, const struct trace_ev
 	fprintf(text->out, "%s, with %s, at %s %" PRIu64 ": ", event->text, peer,
 		event->of_clients ? "transaction" : instance_word(&text->run), event->instance);
 	fputs(event->detail, text->out);
-	if (strcmp(event->text, "agreement") == 0 && !event->shows_values) {
+	if (strcmp(event->text, "agreement") == 0 && !event->flags.shows_values) {
 		fprintf(text->out, " (digests %04x and %04x)", (unsigned)(event->view >> 48), (unsigned)(event->digest >> 48));
 	}
 	if (event->broken_ns != event->at_ns) {

@@ -21,8 +21,6 @@
 
 #define DIGEST_DIGITS 10 /* a smaller number has no name */
 
-const char trace_continues[] = "open: a validator lags at the end, so the run continues with further requests";
-
 struct node_belief {
 	uint64_t view;
 	uint32_t leader;
@@ -199,9 +197,10 @@ static void on_arrived(void *context, const struct node *to, const struct messag
 	emit_at_node(context, true, EVENT(TRACE_RECEIVE, to->id, message->from, .message = message));
 }
 
-static void on_dropped(void *context, uint32_t to, const struct message *message, const char *why)
+static void on_dropped(void *context, uint32_t to, const struct message *message, const char *why, bool by_chaos)
 {
-	emit_outside_handler(context, EVENT(TRACE_DROP, to, message->from, .message = message, .text = why));
+	emit_outside_handler(
+		context, EVENT(TRACE_DROP, to, message->from, .message = message, .text = why, .flags.by_chaos = by_chaos));
 }
 
 static bool differ(const struct message *a, const struct message *b)
@@ -231,7 +230,7 @@ static void on_timer(void *context, const struct node *node, unsigned timer)
 		EVENT(TRACE_TIMER, node->id, NODE_NONE, .text = trace_timer_name(trace->lab->protocol, timer), .timer = timer));
 }
 
-static void on_log(void *context, const struct node *node, const char *phrase)
+static void on_log(void *context, const struct node *node, const char *phrase, bool is_upkeep)
 {
 	const struct trace *trace = context;
 	char named[TRACE_NAMED_BYTES];
@@ -239,13 +238,14 @@ static void on_log(void *context, const struct node *node, const char *phrase)
 		trace_name_digests(trace->lab, phrase, named, sizeof(named));
 		phrase = named;
 	}
-	emit_at_node(context, false, EVENT(TRACE_REASON, node->id, NODE_NONE, .text = phrase));
+	emit_at_node(
+		context, false, EVENT(TRACE_REASON, node->id, NODE_NONE, .text = phrase, .flags.is_upkeep = is_upkeep));
 }
 
-static void on_fault(void *context, uint32_t node, const char *what)
+static void on_fault(void *context, uint32_t node, const struct fault_event *fault)
 {
 	struct trace *trace = context;
-	struct trace_event event = EVENT(TRACE_FAULT, node, NODE_NONE, .text = what);
+	struct trace_event event = EVENT(TRACE_FAULT, node, NODE_NONE, .text = fault->text, .fault = fault);
 	if (node != NODE_NONE && trace->lab->world.nodes[node].alive) {
 		emit_at_node(trace, true, event); /* the node restarts */
 	} else {
@@ -269,13 +269,12 @@ static void check_violations(struct trace *trace)
 			const struct violation *violation = &lab->watch->violations[trace->n_violations];
 			bool is_continued = trace->continued_ns > violation->at && strcmp(violation->invariant, "totality") == 0;
 			char detail[DETAIL_BYTES];
-			violation_in_words(violation, detail, sizeof(detail));
+			const bool shows_values = violation_in_words(violation, detail, sizeof(detail));
 			emit_outside_handler(trace,
 				EVENT(TRACE_VIOLATED, violation->node_a, violation->node_b, .text = violation->invariant,
 					.instance = violation->instance, .view = violation->value_a, .digest = violation->value_b,
 					.broken_ns = is_continued ? trace->continued_ns : violation->at, .detail = detail,
-					.shows_values = violation->detail != NULL && strstr(violation->detail, "value_") != NULL,
-					.of_clients = violation->transaction));
+					.flags.shows_values = shows_values, .of_clients = violation->transaction));
 		}
 	}
 }
@@ -339,8 +338,8 @@ static void on_revoked(struct node *node, uint64_t instance)
 
 static void on_leads(struct node *node, uint64_t view, enum lead_cause cause)
 {
-	emit_at_node(
-		trace_of(node), false, EVENT(TRACE_LEADS, node->id, NODE_NONE, .view = view, .planned = cause != LEAD_CHANGE));
+	emit_at_node(trace_of(node), false,
+		EVENT(TRACE_LEADS, node->id, NODE_NONE, .view = view, .flags.planned = cause != LEAD_CHANGE));
 	trace_of(node)->inner.leads(node, view, cause);
 	check_violations(trace_of(node));
 }
@@ -484,7 +483,9 @@ struct trace_sink trace_continue(struct lab *lab)
 {
 	assert(lab->trace->sink != NULL);
 	end_handler(lab->trace);
-	emit_outside_handler(lab->trace, EVENT(TRACE_VERDICT, NODE_NONE, NODE_NONE, .text = trace_continues));
+	emit_outside_handler(lab->trace,
+		EVENT(TRACE_VERDICT, NODE_NONE, NODE_NONE, .flags.continues = true,
+			.text = "open: a validator lags at the end, so the run continues with further requests"));
 	return (struct trace_sink){lab->trace, begin_second, pass_on};
 }
 
@@ -517,7 +518,9 @@ void trace_end(struct lab *lab)
 	char text[300];
 	end_handler(lab->trace);
 	snprintf(text, sizeof(text), "%s: %s", verdict_name(lab->ending.verdict), lab->ending.verdict_reason);
-	emit_outside_handler(lab->trace, EVENT(TRACE_VERDICT, NODE_NONE, NODE_NONE, .text = text));
+	emit_outside_handler(lab->trace,
+		EVENT(TRACE_VERDICT, NODE_NONE, NODE_NONE, .text = text,
+			.flags.has_failed = lab->ending.verdict == VERDICT_FAILED));
 }
 
 void trace_finish(struct lab *lab)

@@ -114,21 +114,24 @@ static void value_in_words(uint64_t value, char text[24])
 	snprintf(text, 24, is_digest ? "digest %04llx" : "%llu", (unsigned long long)(is_digest ? value >> 48 : value));
 }
 
-void violation_in_words(const struct violation *violation, char *out, size_t size)
+bool violation_in_words(const struct violation *violation, char *out, size_t size)
 {
 	char values[2][24];
 	value_in_words(violation->value_a, values[0]);
 	value_in_words(violation->value_b, values[1]);
 	size_t n = 0;
+	bool has_values = false;
 	for (const char *rest = violation->detail; rest != NULL && *rest != '\0' && n + sizeof(*values) < size;) {
 		if (strncmp(rest, "value_a", strlen("value_a")) == 0 || strncmp(rest, "value_b", strlen("value_b")) == 0) {
 			n += (size_t)snprintf(out + n, size - n, "%s", values[rest[strlen("value_")] - 'a']);
 			rest += strlen("value_a");
+			has_values = true;
 		} else {
 			out[n++] = *rest++;
 		}
 	}
 	out[n] = '\0';
+	return has_values;
 }
 
 /* "agreement broken at 0.04 s at validators 1 and 2, instance 1". A violation without an instance has its detail
@@ -169,6 +172,12 @@ static void tell_listener(struct lab *lab, const struct violation *violation)
 void watch_violated(struct lab *lab, const char *invariant, uint32_t a, uint32_t b, uint64_t instance, uint64_t value_a,
 	uint64_t value_b, const char *detail)
 {
+	watch_check_violated(lab, invariant, "", a, b, instance, value_a, value_b, detail);
+}
+
+void watch_check_violated(struct lab *lab, const char *invariant, const char *check, uint32_t a, uint32_t b,
+	uint64_t instance, uint64_t value_a, uint64_t value_b, const char *detail)
+{
 	/* A wrongly committed batch is also executed, but only reported once. */
 	const uint64_t n_kept = lab->watch->n_violations < VIOLATIONS_MAX ? lab->watch->n_violations : VIOLATIONS_MAX;
 	for (uint64_t i = n_kept; i-- > 0 && instance <= lab->watch->violations[i].highest_instance;) {
@@ -186,7 +195,7 @@ void watch_violated(struct lab *lab, const char *invariant, uint32_t a, uint32_t
 		detail = strcmp(invariant, "agreement") == 0 ? blame_signers(lab, detail) : detail;
 		lab->watch->violations[lab->watch->n_violations] = (struct violation){invariant, lab->world.now, a, b, instance,
 			value_a, value_b, detail, 0, strcmp(invariant, "liveness") == 0 || strcmp(invariant, "totality") == 0,
-			false, instance > highest ? instance : highest};
+			false, instance > highest ? instance : highest, check};
 		tell_listener(lab, &lab->watch->violations[lab->watch->n_violations]);
 	}
 	lab->watch->n_violations++;
@@ -248,7 +257,8 @@ void violations_table(struct lab *lab)
 		}
 		union cell cells[] = {{.integer = (int64_t)lab->number.run}, {.real = sim_time_to_s(violation->at)},
 			{.string = violation->invariant}, {.string = nodes}, {.integer = (int64_t)violation->instance},
-			{.string = value_a}, {.string = value_b}, {.string = violation->detail}, {.integer = (int64_t)lab->seed}};
+			{.string = value_a}, {.string = value_b}, {.string = violation->detail}, {.integer = (int64_t)lab->seed},
+			{.string = violation->check}};
 		measure_row(lab, TABLE_VIOLATIONS, cells);
 	}
 }

@@ -11,7 +11,6 @@
  * The first two hold for ordered protocols, and durability only for certain finality. The checks cost one
  * look-up for each transaction and one pass at the end. */
 #include "base/memory.h"
-#include "base/marker_words.h"
 #include "clients/clients.h"
 #include "mempool/mempool.h"
 #include "replicas/replicas.h"
@@ -68,9 +67,9 @@ void durability_recommitted(struct node *node, const struct instance_record *rec
 {
 	struct lab *lab = lab_of(node);
 	if (durability_is_promised(lab) && record->accepted_digest != 0 && record->accepted_digest != digest) {
-		watch_violated(lab, "durability", node->id, node->id, instance, record->accepted_digest, digest,
-			"a client accepted an answer from one batch of this instance (value_a), but " MARKER_OTHER_BATCH " "
-			"(value_b)");
+		watch_check_violated(lab, "durability", "other-batch", node->id, node->id, instance, record->accepted_digest,
+			digest,
+			"a client accepted an answer from one batch of this instance (value_a), but another batch was committed (value_b)");
 	}
 }
 
@@ -197,8 +196,9 @@ void durability_finish(struct lab *lab)
 		transaction_id lost = node->byzantine || !node->alive ? TRANSACTION_NONE : find_lost(lab, &accepted, i);
 		if (lost != TRANSACTION_NONE) {
 			uint64_t instance = transaction_of(lab, lost)->instance;
-			watch_violated(lab, "durability", i, i, instance, lost, replica_of(lab, i)->applied,
-				"the validator " MARKER_ALL_EXECUTED " up to this or a later one (value_b), but not a transaction "
+			watch_check_violated(lab, "durability", "lost-transaction", i, i, instance, lost,
+				replica_of(lab, i)->applied,
+				"the validator has executed all instances up to this or a later one (value_b), but not a transaction "
 				"(value_a) whose answer a client had accepted");
 		}
 	}

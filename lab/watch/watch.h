@@ -49,6 +49,7 @@ struct violation {
 	bool liveness;             /* a liveness violation */
 	bool transaction;          /* between clients: `instance` is a transaction */
 	uint64_t highest_instance; /* of this one and those found before it */
+	const char *check;         /* the code in the column `check`, or "" */
 };
 
 #define VIOLATIONS_MAX 1000
@@ -169,8 +170,12 @@ void slashing_signed(struct node *node, uint32_t signer_id, uint64_t source, uin
 /* `detail` must live as long as the run. */
 void watch_violated(struct lab *lab, const char *invariant, uint32_t a, uint32_t b, uint64_t instance, uint64_t value_a,
 	uint64_t value_b, const char *detail);
-/* Writes the violation's `detail` with its values in the places of the words value_a and value_b. */
-void violation_in_words(const struct violation *violation, char *out, size_t size);
+/* The same for a check whose values have another meaning than those of the invariant's other checks. */
+void watch_check_violated(struct lab *lab, const char *invariant, const char *check, uint32_t a, uint32_t b,
+	uint64_t instance, uint64_t value_a, uint64_t value_b, const char *detail);
+/* A `detail` may have the placeholders value_a and value_b, which are the names of the columns with its values. Writes the detail
+ * with the values in their places. Returns false if it has no placeholder. */
+bool violation_in_words(const struct violation *violation, char *out, size_t size);
 /* At the run's end: sorts violations by time, since checks at the end may find earlier ones. The verdict names the
  * first safety violation. */
 void watch_conclude(struct lab *lab);

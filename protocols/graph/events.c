@@ -2,7 +2,6 @@
 #include "lua/values.h"
 
 #include "base/memory.h"
-#include "base/marker_words.h"
 
 #define LISTED_MAX 16 /* parents; more of them are only counted */
 
@@ -92,23 +91,11 @@ bool protocol_tell_block(const struct protocol *protocol, const struct message *
 	return true;
 }
 
-bool protocol_is_upkeep(const struct protocol *protocol, const struct message *message, const char *reason)
+bool protocol_is_upkeep(const struct protocol *protocol, const struct message *message)
 {
-	static const char *const actions[] = {
-		MARKER_REQUEST, MARKER_REPEAT_HEADER, MARKER_RESEND_REPLY, MARKER_SEND_CERTIFICATE};
-	if (!protocol_has_graph(protocol)) {
-		return false;
-	}
-	if (message != NULL) {
-		return message->kind == GRAPH_FETCH || message->kind == GRAPH_BLOCKS ||
-			(message->kind == NARWHAL_VOTE && is_certified(protocol));
-	}
-	for (size_t i = 0; i < sizeof(actions) / sizeof(actions[0]); i++) {
-		if (strstr(reason, actions[i]) != NULL) {
-			return true;
-		}
-	}
-	return false;
+	return protocol_has_graph(protocol) &&
+		(message->kind == GRAPH_FETCH || message->kind == GRAPH_BLOCKS ||
+			(message->kind == NARWHAL_VOTE && is_certified(protocol)));
 }
 
 const char *protocol_block_lie(const struct protocol *protocol, const struct message *message)

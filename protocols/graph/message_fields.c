@@ -42,7 +42,7 @@ const struct message_format narwhal_messages[] = {
 
 static const struct timer_kind timers[] = {
 	[GRAPH_TIMER_BLOCK] = {"its next block", NULL}, /* expires at once */
-	[GRAPH_TIMER_LEADER] = {"leader timeout", "protocol.leader_timeout"},
+	[GRAPH_TIMER_LEADER] = {"leader timeout", "protocol.leader_timeout", .is_timeout = true},
 	[GRAPH_TIMER_FETCH] = {"check for missing blocks", NULL}, /* periodic, so it also expires during other waits */
 	[GRAPH_TIMER_ASK] = {"request for a block", "protocol.ask_after", .only_repeats = true},
 	{NULL, NULL},

@@ -175,7 +175,8 @@ void scripted_declare_timers(struct scripted_protocol *made)
 	const char *other_keys = keys_of(made, NULL);
 	for (unsigned i = 0; i < made->n_timers && i < SCRIPTED_SLOTS; i++) {
 		const char *keys = keys_of(made, made->timer_names[i]);
-		const struct timer_kind own = {made->timer_names[i], keys != NULL ? keys : other_keys};
+		const struct timer_kind own = {made->timer_names[i], keys != NULL ? keys : other_keys,
+			.is_timeout = timer_is_named_timeout(made->timer_names[i])};
 		kinds[i] = i < made->first_timer ? made->protocol.words->timers[i] : own;
 	}
 	if (made->n_timers > SCRIPTED_SLOTS) {

@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 static const struct timer_kind timers[] = {
-	[PBFT_TIMER_VIEW] = {"view timeout", "protocol.view_timeout"},
+	[PBFT_TIMER_VIEW] = {"view timeout", "protocol.view_timeout", .is_timeout = true},
 	[PBFT_TIMER_BATCH] = {"batch delay over", "protocol.batch_delay"},
 	[PBFT_TIMER_FETCH] = {"fetch the state", "protocol.view_timeout protocol.retransmit"},
 	[PBFT_TIMER_STATUS] = {"no progress", "protocol.view_timeout", .only_repeats = true},

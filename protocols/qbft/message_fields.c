@@ -3,7 +3,7 @@
 
 static const struct timer_kind timers[] = {
 	[ROUNDS_TIMER_STATUS] = {"no progress", "protocol.round_timeout", .only_repeats = true},
-	[QBFT_TIMER_ROUND] = {"round timeout", "protocol.round_timeout"},
+	[QBFT_TIMER_ROUND] = {"round timeout", "protocol.round_timeout", .is_timeout = true},
 	[QBFT_TIMER_BLOCK] = {"block period over", "protocol.block_period protocol.empty_period"},
 	{NULL, NULL},
 };

@@ -2,11 +2,11 @@
 #include "raft.h"
 
 static const struct timer_kind timers[] = {
-	[RAFT_TIMER_ELECTION] = {"election timeout", "protocol.election_timeout"},
+	[RAFT_TIMER_ELECTION] = {"election timeout", "protocol.election_timeout", .is_timeout = true},
 	[RAFT_TIMER_HEARTBEAT] = {"heartbeat due", "protocol.heartbeat"},
 	[RAFT_TIMER_BATCH] = {"batch delay over", "protocol.batch_delay"},
 	[RAFT_TIMER_RESEND] = {"check for lagging servers", "protocol.heartbeat"},
-	[RAFT_TIMER_TRANSFER] = {"transfer timeout", "protocol.election_timeout"},
+	[RAFT_TIMER_TRANSFER] = {"transfer timeout", "protocol.election_timeout", .is_timeout = true},
 	[RAFT_TIMER_READ_INDEX] = {"read index overdue", "protocol.retransmit protocol.heartbeat"},
 	[RAFT_TIMER_RETRANSMIT] = {"check for overdue answers", "protocol.retransmit"},
 	{NULL, NULL},

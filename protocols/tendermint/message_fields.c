@@ -3,9 +3,12 @@
 
 static const struct timer_kind timers[] = {
 	[ROUNDS_TIMER_STATUS] = {"no progress", "protocol.timeout_propose", .only_repeats = true},
-	[TENDERMINT_TIMER_PROPOSE] = {"timeoutPropose", "protocol.timeout_propose protocol.timeout_propose_delta"},
-	[TENDERMINT_TIMER_PREVOTE] = {"timeoutPrevote", "protocol.timeout_prevote protocol.timeout_prevote_delta"},
-	[TENDERMINT_TIMER_PRECOMMIT] = {"timeoutPrecommit", "protocol.timeout_precommit protocol.timeout_precommit_delta"},
+	[TENDERMINT_TIMER_PROPOSE] = {"timeoutPropose", "protocol.timeout_propose protocol.timeout_propose_delta",
+		.is_timeout = true},
+	[TENDERMINT_TIMER_PREVOTE] = {"timeoutPrevote", "protocol.timeout_prevote protocol.timeout_prevote_delta",
+		.is_timeout = true},
+	[TENDERMINT_TIMER_PRECOMMIT] = {"timeoutPrecommit", "protocol.timeout_precommit protocol.timeout_precommit_delta",
+		.is_timeout = true},
 	[TENDERMINT_TIMER_HEIGHT] = {"commit delay over", "protocol.commit_delay"},
 	{NULL, NULL},
 };

@@ -5,7 +5,6 @@
  * Only the process is suspended, not the machine. The network card still receives messages, and messages that
  * were already with the card or the processor are sent. A crash ends the suspension. */
 #include "world_inner.h"
-#include "base/marker_words.h"
 
 struct inbox {
 	uint32_t n_pauses;   /* pauses in force; the node resumes when all have ended */
@@ -53,7 +52,7 @@ void world_pause(struct world *world, uint32_t whom)
 		world->n_paused++;
 		net_filter(world);
 		digest_add(&world->digest, (uint64_t)world->now, (uint64_t)whom << 44 | 0xff03);
-		fault_tell(world, whom, MARKER_PAUSE);
+		fault_tell(world, whom, (struct fault_event){"pause", "pause", FAULT_BEGINS});
 	}
 }
 
@@ -89,7 +88,7 @@ void world_resume(struct world *world, uint32_t whom)
 	world->n_paused--;
 	net_filter(world);
 	digest_add(&world->digest, (uint64_t)world->now, (uint64_t)whom << 44 | 0xff04);
-	fault_tell(world, whom, MARKER_RESUME);
+	fault_tell(world, whom, (struct fault_event){"resume", "pause", FAULT_ENDS});
 	struct port *port = &world->ports[whom];
 	if (port->in_service) { /* work that ended during the suspension ends now, and stays in service until its turn */
 		port->service_at = inbox->service_at != SIM_NEVER ? inbox->service_at : world->now;

@@ -5,7 +5,6 @@
 
 #include "engine/gossip.h"
 #include "sim/message_format.h"
-#include "base/marker_words.h"
 
 #define KINDS 256
 
@@ -102,8 +101,8 @@ static void coin_drawn(void *context, double coin)
 {
 	struct scheduler *state = context;
 	if (state->n_held > 0) {
-		fault_tell(
-			state->world, NODE_NONE, coin < .5 ? "the scheduler learns the coin 0" : "the scheduler learns the coin 1");
+		fault_tell(state->world, NODE_NONE,
+			(struct fault_event){coin < .5 ? "the scheduler learns the coin 0" : "the scheduler learns the coin 1"});
 		release(state, (coin < .5) != (state->settings->first == 1));
 	}
 }
@@ -170,8 +169,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	fault_watch_coins(world, &state->watcher);
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &state->settings->common,
-			.begins = "against-coin " MARKER_BEGINS,
-			.ends = "against-coin " MARKER_ENDS,
+			.name = "against-coin",
 			.change = change,
 			.state = state,
 			.early = true,

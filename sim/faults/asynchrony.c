@@ -7,7 +7,6 @@
  * The adversary learns of a leader when the leader itself does. A protocol that elects its leaders in retrospect gives it
  * this knowledge too late. Source: [miller2016]. */
 #include "fault_common.h"
-#include "base/marker_words.h"
 
 enum asynchrony_schedule { AGAINST_LEADERS, AT_RANDOM };
 
@@ -54,7 +53,7 @@ static void tell(const struct asynchrony *state, const char *what)
 {
 	const struct tracer *tracer = state->world->tracer;
 	if (tracer != NULL && tracer->fault != NULL) {
-		tracer->fault(tracer->context, state->victim, what);
+		tracer->fault(tracer->context, state->victim, &(struct fault_event){what});
 	}
 }
 
@@ -169,12 +168,8 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	fault_key(world, &state->key, index, 0);
 	world_add_windowed_shaper(world, &state->shaper);
 	fault_window_schedule(world,
-		&(struct fault_window){.common = &state->settings->common,
-			.begins = "asynchrony " MARKER_BEGINS,
-			.ends = "asynchrony " MARKER_ENDS,
-			.change = change,
-			.state = state,
-			.early = true});
+		&(struct fault_window){
+			.common = &state->settings->common, .name = "asynchrony", .change = change, .state = state, .early = true});
 }
 
 const struct fault fault_asynchrony = {

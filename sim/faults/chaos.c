@@ -13,7 +13,6 @@
 #include "fault_common.h"
 
 #include "sim/message_format.h"
-#include "base/marker_words.h"
 
 enum chaos_unit { PER_VIEW, PER_INSTANCE, PER_MESSAGE };
 
@@ -274,7 +273,7 @@ static bool step_loses(
 
 static void restart_receiver(struct world *world, void *context, uint64_t node)
 {
-	fault_tell(world, (uint32_t)node, FAULT_CHAOS_RESTARTS);
+	fault_tell(world, (uint32_t)node, (struct fault_event){"chaos: restart", .kind = FAULT_CHAOS_RESTART});
 	fault_restart_soon(world, (uint32_t)node, NULL);
 }
 
@@ -284,6 +283,7 @@ static void disturb(struct chaos *chaos, uint64_t subject, uint32_t from, uint32
 {
 	const struct fault_chaos *settings = chaos->settings;
 	shaping->by = chaos->by;
+	shaping->by_chaos = true;
 	if (unit(subject, ASK_LATE) >= settings->late) {
 		shaping->dropped = chaos->by;
 		return;
@@ -490,16 +490,12 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 		}
 		chaos->has_view[kind] = format == NULL || names_view(format);
 	}
-	snprintf(chaos->by, sizeof(chaos->by), FAULT_BY_CHAOS " (faults.%u)", index);
+	snprintf(chaos->by, sizeof(chaos->by), "by chaos (faults.%u)", index);
 	world->may_crash |= fault->restarts > 0;
 	world_add_windowed_shaper(world, &chaos->shaper);
 	fault_window_schedule(world,
-		&(struct fault_window){.common = &fault->common,
-			.begins = "chaos " MARKER_BEGINS,
-			.ends = "chaos " MARKER_ENDS,
-			.change = change,
-			.state = chaos,
-			.early = true});
+		&(struct fault_window){
+			.common = &fault->common, .name = "chaos", .change = change, .state = chaos, .early = true});
 }
 
 /* Without leaders, a run depends on which messages each validator gets first. */

@@ -1,6 +1,5 @@
 /* Churn: links that change, in networks with a topology. */
 #include "fault_common.h"
-#include "base/marker_words.h"
 
 static const struct param params[] = {
 	{PARAM(DURATION, "every", struct fault_churn, every_ns), RANGE(SIM_TIMER_MIN, 1e18), .fallback = "10 s",
@@ -92,12 +91,8 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	world_key(world, &churn->stream.key, RANDOM_FAULT, (uint64_t)1 << 62 | index);
 	if (world->links != NULL) {
 		world->links->may_change = true;
-		fault_window_schedule(world,
-			&(struct fault_window){.common = settings,
-				.begins = "churn " MARKER_BEGINS,
-				.ends = "churn " MARKER_ENDS,
-				.change = change,
-				.state = churn});
+		fault_window_schedule(
+			world, &(struct fault_window){.common = settings, .name = "churn", .change = change, .state = churn});
 	}
 }
 

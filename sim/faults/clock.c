@@ -4,7 +4,6 @@
  * computation uses 128-bit integers only. The clock jumps only when a window opens. When the window closes,
  * the clock runs at the correct rate again and keeps its offset. */
 #include "fault_common.h"
-#include "base/marker_words.h"
 
 #define CLOCK_ONE INT64_C(1000000000000) /* parts */
 
@@ -153,8 +152,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 		skew, arena_array(&world->arena, uint8_t, world->n_nodes), &world->faults_acted[index]};
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &skew->common,
-			.begins = "skew " MARKER_BEGINS,
-			.ends = "skew " MARKER_ENDS,
+			.name = "skew",
 			.nodes = &skew->nodes,
 			.change = change,
 			.state = state,

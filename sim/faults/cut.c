@@ -5,7 +5,6 @@
  * so that a message in flight is lost when its link is cut. A cut stores a mark for each node instead of a
  * matrix. */
 #include "fault_common.h"
-#include "base/marker_words.h"
 
 struct cut {
 	/* Flapping: down for `down_ns` in each `period_ns` since from_ns. 0: no flapping. */
@@ -143,6 +142,7 @@ static void view_shape(void *context, struct node *from, uint32_t to, struct mes
 	if (partition->open && among && stops(partition->cut, from->id, to, 0) &&
 		fault_view_of(partition->settings->formats, copy) == (uint64_t)partition->settings->view) {
 		shaping->dropped = shaping->by = partition->by;
+		shaping->by_chaos = false;
 	}
 }
 
@@ -191,8 +191,7 @@ static void partition_schedule(struct world *world, const void *settings, uint32
 		}
 	}
 	struct fault_window window = {.common = &partition->common,
-		.begins = "partition " MARKER_BEGINS,
-		.ends = "partition " MARKER_ENDS,
+		.name = "partition",
 		.change = cut_change,
 		.state = cut,
 		.links = !partition->by_view,
@@ -282,8 +281,7 @@ static void cut_schedule(struct world *world, const void *settings, uint32_t ind
 	const struct fault_cut *cut = settings;
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &cut->common,
-			.begins = "cut " MARKER_BEGINS,
-			.ends = "cut " MARKER_ENDS,
+			.name = "cut",
 			.change = way_change,
 			.state = way_create(world, index, NULL, &cut->from, &cut->to),
 			.links = true,
@@ -358,7 +356,8 @@ static void flap_turns(struct world *world, void *context, uint64_t down)
 	if (world->now == settings->common.from_ns) {
 		return; /* the window reports its own beginning and end */
 	}
-	fault_tell(world, NODE_NONE, down ? MARKER_FLAP MARKER_DOWN : MARKER_FLAP MARKER_UP);
+	fault_tell(world, NODE_NONE,
+		(struct fault_event){down ? "flap down" : "flap up", "flap down", down ? FAULT_DOWN : FAULT_UP});
 	if (down) {
 		world->ops->fault_began(world);
 	} else {
@@ -381,8 +380,7 @@ static void flap_schedule(struct world *world, const void *settings, uint32_t in
 	cut->period_ns = sim_time_add(flap->down_ns, flap->up_ns);
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &flap->common,
-			.begins = "flap " MARKER_BEGINS,
-			.ends = "flap " MARKER_ENDS,
+			.name = "flap",
 			.nodes = flap->nodes.given ? &flap->nodes : NULL,
 			.change = way_change,
 			.state = flapping->way,
@@ -452,7 +450,7 @@ static void isolate_leader(struct world *world, void *context)
 	isolation->cut->marks[leader] = MARK_FROM;
 	isolation->node = leader;
 	world_links_change(world);
-	fault_tell(world, leader, "isolate follows the leader");
+	fault_tell(world, leader, (struct fault_event){"isolate follows the leader"});
 }
 
 static void isolate_change(struct world *world, void *state, bool begins)
@@ -472,11 +470,8 @@ static void isolate_change(struct world *world, void *state, bool begins)
 static void isolate_schedule(struct world *world, const void *settings, uint32_t index)
 {
 	const struct fault_isolate *isolate = settings;
-	struct fault_window window = {.common = &isolate->common,
-		.begins = "isolate " MARKER_BEGINS,
-		.ends = "isolate " MARKER_ENDS,
-		.nodes = &isolate->nodes,
-		.links = true};
+	struct fault_window window = {
+		.common = &isolate->common, .name = "isolate", .nodes = &isolate->nodes, .links = true};
 	if (isolate->follow) {
 		struct isolation *isolation = arena_new(&world->arena, struct isolation);
 		isolation->cut = cut_create(world, CUT_ALONE, index);

@@ -57,14 +57,14 @@ bool fault_finish_nodes(const struct node_list *nodes, const char *name, const c
 		fault_refuse(name, param, error, "names no node: give a list such as [0, 3], or leader");
 }
 
-void fault_tell(struct world *world, uint32_t node, const char *what)
+void fault_tell(struct world *world, uint32_t node, struct fault_event event)
 {
 	model_work_see_fault(world, node);
 	if (world->ops->fault_told != NULL) {
-		world->ops->fault_told(world, node, what);
+		world->ops->fault_told(world, node, &event);
 	}
 	if (world->tracer != NULL && world->tracer->fault != NULL) {
-		world->tracer->fault(world->tracer->context, node, what);
+		world->tracer->fault(world->tracer->context, node, &event);
 	}
 }
 
@@ -119,14 +119,19 @@ void fault_await_leader(struct world *world, const struct fault_common *common, 
 	fault_add_follower(world, &wait->follower);
 }
 
-static void tell(struct world *world, const struct fault_window *window, const char *what)
+static void tell(struct world *world, const struct fault_window *window, bool begins)
 {
+	char text[64];
+	snprintf(text, sizeof(text), "%s %s", window->name, begins ? "begins" : "ends");
+	const char *own_text = begins ? window->begins : window->ends;
+	const struct fault_event event = {
+		own_text != NULL ? own_text : text, window->name, begins ? FAULT_BEGINS : FAULT_ENDS, window->kind};
 	if (window->nodes == NULL || window->nodes->n == 0) {
-		fault_tell(world, NODE_NONE, what);
+		fault_tell(world, NODE_NONE, event);
 		return;
 	}
 	for (size_t i = 0; i < window->nodes->n; i++) {
-		fault_tell(world, window->nodes->nodes[i], what);
+		fault_tell(world, window->nodes->nodes[i], event);
 	}
 }
 
@@ -144,7 +149,7 @@ static void window_begins(struct world *world, void *context, uint64_t argument)
 		window->begun = true;
 		window->change(world, window->state, true);
 	}
-	tell(world, window, window->begins);
+	tell(world, window, true);
 	world->ops->fault_began(world);
 	changed(world, window);
 }
@@ -161,7 +166,7 @@ static void window_ends(struct world *world, void *context, uint64_t argument)
 	world->n_changes_pending -= window->links;
 	if (window->begun) { /* otherwise no leader has come */
 		window->change(world, window->state, false);
-		tell(world, window, window->ends);
+		tell(world, window, false);
 		world->ops->fault_ended(world);
 	}
 	changed(world, window);

@@ -79,7 +79,9 @@ void fault_await_leader(struct world *world, const struct fault_common *common, 
 /* A fault with a beginning and an end. */
 struct fault_window {
 	const struct fault_common *common;
-	const char *begins, *ends;     /* for the tracer */
+	const char *name; /* as in struct fault_event */
+	enum fault_kind kind;
+	const char *begins, *ends;     /* the texts of its events; NULL: "NAME begins" and "NAME ends" */
 	const struct node_list *nodes; /* the nodes that the tracer names; NULL: no single node */
 	void (*change)(struct world *world, void *state, bool begins);
 	void *state;

@@ -2,7 +2,6 @@
  * All are shapers at the sender that are active only during their window. */
 #include "fault_common.h"
 #include "sim/delay.h"
-#include "base/marker_words.h"
 
 enum { MARK_FROM = 1, MARK_TO = 2 };
 
@@ -82,18 +81,18 @@ static struct link_state *link_create(struct world *world, const void *settings,
 	return state;
 }
 
-static void link_schedule(struct world *world, const struct fault_common *common, struct link_state *state,
-	const char *begins, const char *ends)
+static struct fault_window link_window(const struct fault_common *common, struct link_state *state, const char *name)
 {
 	bool leader = (state->from != NULL && state->from->leader) || (state->to != NULL && state->to->leader);
-	fault_window_schedule(world,
-		&(struct fault_window){.common = common,
-			.begins = begins,
-			.ends = ends,
-			.change = change,
-			.state = state,
-			.early = true,
-			.on_leader = leader});
+	return (struct fault_window){
+		.common = common, .name = name, .change = change, .state = state, .early = true, .on_leader = leader};
+}
+
+static void link_schedule(
+	struct world *world, const struct fault_common *common, struct link_state *state, const char *name)
+{
+	const struct fault_window window = link_window(common, state, name);
+	fault_window_schedule(world, &window);
 }
 
 /* slow-link */
@@ -176,7 +175,7 @@ static void slow_schedule(struct world *world, const void *settings, uint32_t in
 	state->from = &slow->from;
 	state->to = &slow->to;
 	state->clients = true; /* a gateway's messages use its validator's links */
-	link_schedule(world, &slow->common, state, "slow-link " MARKER_BEGINS, "slow-link " MARKER_ENDS);
+	link_schedule(world, &slow->common, state, "slow-link");
 }
 
 static void slow_draw(struct drawing *drawing)
@@ -227,7 +226,7 @@ static void duplicate_schedule(struct world *world, const void *settings, uint32
 	const struct fault_duplicate *duplicate = settings;
 	struct link_state *state = link_create(world, settings, index, duplicate_shape);
 	state->clients = duplicate->among == 1;
-	link_schedule(world, &duplicate->common, state, "duplicate " MARKER_BEGINS, "duplicate " MARKER_ENDS);
+	link_schedule(world, &duplicate->common, state, "duplicate");
 }
 
 /* Few copies, since a validator may answer each of them. */
@@ -285,7 +284,7 @@ static void reorder_schedule(struct world *world, const void *settings, uint32_t
 	struct link_state *state = link_create(world, settings, index, reorder_shape);
 	state->shaper.foresee = reorder_foresee;
 	state->clients = reorder->among == 1;
-	link_schedule(world, &reorder->common, state, "reorder " MARKER_BEGINS, "reorder " MARKER_ENDS);
+	link_schedule(world, &reorder->common, state, "reorder");
 }
 
 const struct fault fault_reorder = {
@@ -345,7 +344,10 @@ static void stabilise_schedule(struct world *world, const void *settings, uint32
 			&(struct loss_window){
 				0, stabilise->common.until_ns, stabilise->loss, true, false, &world->faults_acted[index]});
 	}
-	link_schedule(world, &stabilise->common, state, MARKER_UNSTABLE, MARKER_STABLE);
+	struct fault_window window = link_window(&stabilise->common, state, "instability");
+	window.begins = "not stable";
+	window.ends = "stable";
+	fault_window_schedule(world, &window);
 }
 
 static void stabilise_draw(struct drawing *drawing)

@@ -1,6 +1,5 @@
 /* Loss and corruption, which affect each copy with a probability at its arrival. */
 #include "fault_common.h"
-#include "base/marker_words.h"
 
 #define PARAMS(what) \
 	{ \
@@ -60,10 +59,7 @@ static void schedule(struct world *world, const struct fault_loss *settings, uin
 		&(struct loss_window){settings->common.from_ns, settings->common.until_ns, settings->probability,
 			settings->among == 1, corrupts, &world->faults_acted[index]});
 	fault_window_schedule(world,
-		&(struct fault_window){.common = &settings->common,
-			.begins = corrupts ? "corrupt " MARKER_BEGINS : "loss " MARKER_BEGINS,
-			.ends = corrupts ? "corrupt " MARKER_ENDS : "loss " MARKER_ENDS,
-			.change = change});
+		&(struct fault_window){.common = &settings->common, .name = corrupts ? "corrupt" : "loss", .change = change});
 }
 
 static void loss_schedule(struct world *world, const void *settings, uint32_t index)

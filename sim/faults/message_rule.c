@@ -4,7 +4,6 @@
 #include "sim/handover.h"
 #include "sim/mempool.h"
 #include "message_field_change.h"
-#include "base/marker_words.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -395,7 +394,7 @@ struct rule_state {
 	int64_t n_matches;
 	bool open;
 	sim_time closed_at; /* the end of its latest window; 0: none has ended */
-	char by[44], begins[36], ends[36];
+	char by[44], name[16];
 };
 
 /* Does the list contain the node? Clients only count if the list names them. */
@@ -503,8 +502,6 @@ static void shape(void *context, struct node *from, uint32_t to, struct message 
 	if (!matches(state, from, to, copy) || (++state->n_matches != rule->nth && rule->nth != ANY)) {
 		return;
 	}
-	const char *before = shaping->by;
-	shaping->by = state->by;
 	switch ((enum rule_action)rule->action) {
 	case RULE_DROP:
 		shaping->dropped = state->by;
@@ -525,15 +522,16 @@ static void shape(void *context, struct node *from, uint32_t to, struct message 
 		break;
 	case RULE_REPLACE:
 		if (!replace(state, from, to, copy)) {
-			shaping->by = before;
+			return;
 		}
 		break;
 	case RULE_RESTART:
 	case RULE_CRASH:
-		shaping->by = before;
 		crash_sender(state, from);
-		break;
+		return;
 	}
+	shaping->by = state->by;
+	shaping->by_chaos = false;
 }
 
 static bool picks_single_messages(const struct fault_rule *rule)
@@ -613,16 +611,15 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	}
 	state->shaper = (struct shaper){.shape = shape, .context = state, .foresee = foresee};
 	snprintf(state->by, sizeof(state->by), "by rule %u (faults.%u)", index, index);
-	snprintf(state->begins, sizeof(state->begins), MARKER_RULE "%u " MARKER_BEGINS, index);
-	snprintf(state->ends, sizeof(state->ends), MARKER_RULE "%u " MARKER_ENDS, index);
+	snprintf(state->name, sizeof(state->name), "rule %u", index);
 	world_add_windowed_shaper(world, &state->shaper);
 	for (size_t i = 0; rule->action == RULE_REPLACE && i < rule->from.n; i++) {
 		world->nodes[rule->from.nodes[i]].byzantine = true;
 	}
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &rule->common,
-			.begins = state->begins,
-			.ends = state->ends,
+			.name = state->name,
+			.kind = FAULT_OF_RULE,
 			.change = change,
 			.state = state,
 			.early = true});

@@ -1,6 +1,5 @@
 /* Steps: actions of a node at a time that the scenario sets. */
 #include "fault_common.h"
-#include "base/marker_words.h"
 
 static const char *const action_names[] = {"campaign", "propose", "transfer", "restart", "change-membership"};
 
@@ -111,20 +110,23 @@ void fault_restart_soon(struct world *world, uint32_t node, bool *acted)
 
 static void step_now(struct world *world, void *context, uint64_t index)
 {
-	static const char *const told[] = {MARKER_STEP "campaign", MARKER_STEP "propose", MARKER_STEP "transfer",
-		MARKER_STEP MARKER_RESTART, MARKER_STEP "change-membership"};
-	static const char *const refused[] = {"can't campaign now", "can't propose now", "can't transfer now",
-		"can't restart now", "can't change-membership now"};
+	static const char *const actions[] = {"campaign", "propose", "transfer", "restart", "change-membership"};
 	const struct fault_step *step = context;
 	uint32_t node = step->node.leader ? world->ops->leader(world) : step->node.nodes[0];
-	fault_tell(world, node, told[step->action]);
+	const char *action = actions[step->action];
+	char text[40];
+	snprintf(text, sizeof(text), "step: %s", action);
+	fault_tell(world, node,
+		(struct fault_event){
+			text, action, FAULT_STEP, step->action == STEP_RESTART ? FAULT_STEP_RESTART : FAULT_OTHER});
 	if (node != NODE_NONE && take(world, node, step)) {
 		world->n_steps++;
 		world->faults_acted[index] = true;
 		return;
 	}
 	world->n_steps_refused++;
-	fault_tell(world, node, refused[step->action]);
+	snprintf(text, sizeof(text), "can't %s now", action);
+	fault_tell(world, node, (struct fault_event){text});
 }
 
 static void schedule(struct world *world, const void *settings, uint32_t index)

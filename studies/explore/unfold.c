@@ -4,7 +4,6 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
-#include "base/marker_words.h"
 #include "engine/fault.h"
 #include "engine/world.h"
 
@@ -62,11 +61,6 @@ static void add(struct record *record, struct copies copies)
 	record->ended |= record->n >= COPIES_MAX;
 }
 
-static bool by_chaos(const char *text)
-{
-	return text != NULL && strncmp(text, FAULT_BY_CHAOS, strlen(FAULT_BY_CHAOS)) == 0;
-}
-
 static void note_sent(struct record *record, const struct trace_event *event)
 {
 	bool own = event->message->kind >= MESSAGE_PROTOCOL && event->node < record->n_validators;
@@ -110,18 +104,18 @@ static void note(void *context, const struct trace_event *event)
 	}
 	if (event->what == TRACE_SEND) {
 		note_sent(record, event);
-	} else if (event->what == TRACE_DROP && by_chaos(event->text)) {
+	} else if (event->what == TRACE_DROP && event->flags.by_chaos) {
 		note_fate(record, event->peer, event->node, event, (struct fate){.what = DROPPED});
-	} else if (event->shaping != NULL && by_chaos(event->shaping->by) && event->shaping->dropped == NULL) {
+	} else if (event->shaping != NULL && event->shaping->by_chaos && event->shaping->dropped == NULL) {
 		sim_time delay_ns = event->shaping->delay_ns;
 		note_fate(record, event->node, event->peer, event, (struct fate){delay_ns > 0 ? DELAYED : ARRIVES, delay_ns});
-	} else if (event->what == TRACE_FAULT && strcmp(event->text, FAULT_CHAOS_RESTARTS) == 0) {
+	} else if (trace_is_fault(event, FAULT_CHAOS_RESTART)) {
 		add(record,
 			(struct copies){
 				.kind = ANY, .from = UINT64_C(1) << event->node, .from_ns = event->at_ns, .fate.what = RESTARTS});
-	} else if (event->what == TRACE_FAULT && record->restarts && event->node < record->n_validators) {
+	} else if (trace_is_fault(event, FAULT_OF_CRASH) && record->restarts && event->node < record->n_validators) {
 		struct copies sent = record->last_sent[event->node];
-		if (sent.from != 0 && sent.from_ns == event->at_ns && strcmp(event->text, MARKER_CRASH) == 0) {
+		if (sent.from != 0 && sent.from_ns == event->at_ns && fault_opens(event->fault)) {
 			sent.to = 0;
 			sent.fate = (struct fate){.what = RESTARTS};
 			add(record, sent);

@@ -77,7 +77,7 @@ for i, event in enumerate(traced):
 assert at + cuts.get(len(run['events']), 0) == len(lines) == run['selected'] - len(run['events']) + len(traced)
 
 # A page that is cut has the surroundings of the first faults and leader changes.
-for at, what, node, view, text in run['moments'][:20]:
+for at, what, node, view, text, *_ in run['moments'][:20]:
     place = [i for i, line in enumerate(lines) if line.startswith(f'{at // 10**6:7d}.{at % 10**6:06d}  {name(node):<5}')
              and run['moments_texts'][text] in line]
     assert not place or kept.issuperset(range(max(place[0] - 400, 0), min(place[0] + 400, len(lines)))), (at, place)

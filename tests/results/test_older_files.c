@@ -1,6 +1,7 @@
 /* The repairs for which cli/earlier/ has no file. Each test writes one run in the form of some release. */
 #include "fixture.h"
 
+#include "base/note_list.h"
 #include "results/outcome.h"
 #include "results/repairs.h"
 
@@ -67,6 +68,41 @@ TEST(only_an_older_file_has_the_kpis_of_users_before_its_notes)
 		const struct results_header header = {.scenario = "", .synod_version = is_old ? "1.9.0" : "2.0.0"};
 		struct results_file *file = written(state, header, (struct table_schema){COUNT(columns), columns}, cells, 1);
 		assert_int_equal(first_outcome(file).left.has_diverged, !is_old);
+		results_close(file);
+	}
+}
+
+TEST(the_words_of_faults_and_violations_become_codes)
+{
+	static const struct {
+		enum table_id table;
+		const char *words, *codes[2];
+	} rows[] = {{TABLE_FAULTS, "restart", {"crash", "ends"}}, {TABLE_FAULTS, "rule 3 begins", {"rule 3", "begins"}},
+		{TABLE_FAULTS, "slow-link ends", {"slow-link", "ends"}}, {TABLE_FAULTS, "step: restart", {"restart", "step"}},
+		{TABLE_FAULTS, "flap up", {"flap down", "up"}}, {TABLE_FAULTS, "chaos: restart", {"", ""}},
+		{TABLE_VIOLATIONS, "the validator has executed all instances up to this", {"lost-transaction"}},
+		{TABLE_VIOLATIONS, "committed different batches in one instance", {""}}};
+	for (size_t i = 0; i < COUNT(rows); i++) {
+		const struct column columns[] = {
+			{"run", COLUMN_INT}, {rows[i].table == TABLE_FAULTS ? "event" : "detail", COLUMN_STRING}};
+		struct table_schema schemas[TABLES_MAX] = {[TABLE_RUNS] = {1, columns}};
+		schemas[rows[i].table] = (struct table_schema){2, columns};
+		const char *path = in_folder(state, PHRASE("%zu.h5", i));
+		struct results_error error = {0};
+		struct journal *journal = journal_open(path, &fixture_header, schemas, 1, false, &error);
+		const union cell cells[] = {{.integer = 0}, {.string = rows[i].words}};
+		struct run_blocks blocks = {0};
+		block_append(&blocks.tables[TABLE_RUNS], &schemas[TABLE_RUNS], cells);
+		block_append(&blocks.tables[rows[i].table], &schemas[rows[i].table], cells);
+		assert_true(journal_append(journal, 0, &blocks, &error));
+		run_blocks_finish(&blocks);
+		must_complete(journal);
+		struct results_file *file = results_open(path, &error);
+		const struct table_schema *schema;
+		const struct block *table = results_table(file, rows[i].table, &schema, &error);
+		for (size_t k = 0; k < 2 && rows[i].codes[k] != NULL; k++) {
+			assert_string_equal(block_get(table, schema, 0, 2 + k).string, rows[i].codes[k]);
+		}
 		results_close(file);
 	}
 }

@@ -83,14 +83,15 @@ struct told {
 	char text[4096];
 };
 
-static inline void told_fault(void *context, uint32_t node, const char *what)
+static inline void told_fault(void *context, uint32_t node, const struct fault_event *event)
 {
 	struct told *told = context;
 	size_t n = strlen(told->text);
-	snprintf(told->text + n, sizeof(told->text) - n, "%lld %d %s; ", (long long)told->host->world.now, (int)node, what);
+	snprintf(told->text + n, sizeof(told->text) - n, "%lld %d %s; ", (long long)told->host->world.now, (int)node,
+		event->text);
 }
 
-static inline void told_drop(void *context, uint32_t to, const struct message *message, const char *why)
+static inline void told_drop(void *context, uint32_t to, const struct message *message, const char *why, bool by_chaos)
 {
 	struct told *told = context;
 	size_t n = strlen(told->text);

@@ -505,8 +505,8 @@ static void read_faults(struct drawing *drawing)
 	drawing->windows.windows = memory_zeroed(figure->n_faults, sizeof(*drawing->windows.windows));
 	for (size_t i = 0; i < figure->n_faults; i++) {
 		const struct space_time_fault *fault = &figure->faults[i];
-		fault_windows_add(
-			&drawing->windows, 0, fault->at_s, fault->line == SIZE_MAX ? -1 : (int64_t)fault->line, fault->text);
+		fault_windows_add(&drawing->windows, 0, fault->at_s, fault->line == SIZE_MAX ? -1 : (int64_t)fault->line,
+			fault->name, fault->phase);
 	}
 	size_t n = 0;
 	for (size_t i = 0; i < drawing->windows.n; i++) {

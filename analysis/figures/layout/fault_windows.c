@@ -2,7 +2,6 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
-#include "base/marker_words.h"
 #include "figures/gnuplot/gnuplot_script.h"
 
 #include <math.h>
@@ -12,31 +11,28 @@
 #define NAME_CHARACTERS 30
 #define SHOWN_MAX 6 /* windows in a caption */
 
-/* Is the event "WHAT begins" or "WHAT ends", by `ending`? The events of crashes and pauses have words of their own. */
-static bool is_event(const char *event, const char *ending, const char *of_crash, const char *of_pause, char what[40])
+static enum fault_phase phase_named(const char *name)
 {
-	if (strcmp(event, of_crash) == 0 || strcmp(event, of_pause) == 0) {
-		snprintf(what, 40, "%s", strcmp(event, of_crash) == 0 ? MARKER_CRASH : MARKER_PAUSE);
-		return true;
+	for (enum fault_phase phase = 0; phase < FAULT_PHASES; phase++) {
+		if (strcmp(name, fault_phase_name(phase)) == 0) {
+			return phase;
+		}
 	}
-	const char *found = strstr(event, ending);
-	snprintf(what, 40, "%.*s", found == NULL ? 0 : (int)(found - event), event);
-	return found != NULL && strcmp(found, ending) == 0;
+	return FAULT_REMARK;
 }
 
-void fault_windows_add(struct fault_windows *windows, size_t row, double time_s, int64_t node, const char *event)
+void fault_windows_add(
+	struct fault_windows *windows, size_t row, double time_s, int64_t node, const char *name, enum fault_phase phase)
 {
-	char what[40];
-	bool step = strncmp(event, MARKER_STEP, strlen(MARKER_STEP)) == 0;
-	if (step || is_event(event, " " MARKER_BEGINS, MARKER_CRASH, MARKER_PAUSE, what)) {
+	if (phase == FAULT_BEGINS || phase == FAULT_STEP) {
 		struct fault_window *window = &windows->windows[windows->n++];
 		*window = (struct fault_window){
-			.row = row, .node = node, .from_s = time_s, .until_s = step ? time_s : INFINITY};
-		snprintf(window->what, sizeof(window->what), "%s", step ? event + strlen(MARKER_STEP) : what);
-	} else if (is_event(event, " " MARKER_ENDS, MARKER_RESTART, MARKER_RESUME, what)) {
+			.row = row, .node = node, .from_s = time_s, .until_s = phase == FAULT_STEP ? time_s : INFINITY};
+		snprintf(window->what, sizeof(window->what), "%s", name);
+	} else if (phase == FAULT_ENDS) {
 		for (size_t i = windows->n; i-- > 0 && windows->windows[i].row == row;) {
 			struct fault_window *window = &windows->windows[i];
-			if (isinf(window->until_s) && window->node == node && strcmp(window->what, what) == 0) {
+			if (isinf(window->until_s) && window->node == node && strcmp(window->what, name) == 0) {
 				window->until_s = time_s;
 				break;
 			}
@@ -53,19 +49,19 @@ bool fault_windows_read(struct fault_windows *windows, const struct frame *frame
 		return error->text[0] == '\0';
 	}
 	int run = schema_find(schema, "run"), time = schema_find(schema, "time_s");
-	int node = schema_find(schema, "node"), event = schema_find(schema, "event");
-	int source = schema_find(schema, "source");
-	if (run < 0 || time < 0 || node < 0 || event < 0) {
+	int node = schema_find(schema, "node"), fault = schema_find_text(schema, "fault");
+	int phase = schema_find_text(schema, "phase"), source = schema_find(schema, "source");
+	if (run < 0 || time < 0 || node < 0 || fault < 0 || phase < 0) {
 		return true;
 	}
 	windows->windows = memory_zeroed(block->n_rows, sizeof(*windows->windows));
 	for (size_t i = 0; i < block->n_rows; i++) {
 		size_t row = frame_row(frame, block_get(block, schema, i, (size_t)run).integer);
-		const char *text = block_get(block, schema, i, (size_t)event).string;
 		const size_t n_before = windows->n;
-		if (row != SIZE_MAX && text != NULL) {
+		if (row != SIZE_MAX) {
 			fault_windows_add(windows, row, block_get(block, schema, i, (size_t)time).real,
-				block_get(block, schema, i, (size_t)node).integer, text);
+				block_get(block, schema, i, (size_t)node).integer, block_get(block, schema, i, (size_t)fault).string,
+				phase_named(block_get(block, schema, i, (size_t)phase).string));
 		}
 		if (source >= 0 && windows->n > n_before) {
 			struct fault_window *window = &windows->windows[n_before];

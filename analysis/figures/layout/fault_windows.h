@@ -2,6 +2,7 @@
 #ifndef ANALYSIS_FAULT_WINDOWS_H
 #define ANALYSIS_FAULT_WINDOWS_H
 
+#include "base/fault_event.h"
 #include "factor_layout.h"
 
 /* A window of a fault in one run, or in most runs of a panel (fault_windows_common). */
@@ -20,7 +21,8 @@ struct fault_windows {
 
 /* Takes one event of row `row`: a window begins, or the latest of its kind and node ends. `windows` must have
  * room for another one. Node -1: no single one. */
-void fault_windows_add(struct fault_windows *windows, size_t row, double time_s, int64_t node, const char *event);
+void fault_windows_add(
+	struct fault_windows *windows, size_t row, double time_s, int64_t node, const char *name, enum fault_phase phase);
 
 /* Reads the table; nothing where the file has none. False: error says why. O(rows of the table). */
 bool fault_windows_read(struct fault_windows *windows, const struct frame *frame, struct results_error *error);

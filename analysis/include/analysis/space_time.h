@@ -6,6 +6,7 @@
 #define ANALYSIS_SPACE_TIME_H
 
 #include "analysis/figures.h"
+#include "base/fault_event.h"
 
 /* Times are in seconds. Lifelines are numbered from the top. */
 struct space_time_arrow {
@@ -43,7 +44,8 @@ struct space_time_span {
 struct space_time_fault {
 	double at_s;
 	size_t line;
-	char text[40];
+	char name[40]; /* as in struct fault_event */
+	enum fault_phase phase;
 };
 
 /* A label at a lifeline. Labels that do not fit without touching others are left out, and the caption has their number. */

@@ -6,6 +6,7 @@
 #ifndef LAB_TRACE_H
 #define LAB_TRACE_H
 
+#include "base/fault_event.h"
 #include "base/json.h"
 #include "lab/critical_path.h"
 #include "protocols/protocol.h"
@@ -22,7 +23,7 @@ enum trace_what {
 	TRACE_LIE,       /* a liar's copy for `peer` is changed, delayed, withheld or an extra one; `shaping` says which */
 	TRACE_SHAPED,    /* a rule or fault delays, drops or duplicates a copy for `peer` without changing its content */
 	TRACE_ATTACK,    /* text: an attack begins or ends at `node` */
-	TRACE_FAULT,     /* text: a fault at `node`, or (NODE_NONE) in the network */
+	TRACE_FAULT,     /* `fault` and its text: at `node`, or (NODE_NONE) in the network */
 	TRACE_SUBMITTED, /* a client submits `transaction` for `item` */
 	TRACE_PROPOSED,  /* the reports of sim/node.h */
 	TRACE_COMMITTED,
@@ -53,6 +54,16 @@ struct shaping;
 struct graph_event;
 struct value_step;
 
+/* Each flag belongs to one kind of event, and is false for the others. */
+struct trace_flags {
+	bool planned;      /* of leads: the first leader, or a planned rotation */
+	bool shows_values; /* of violated: the detail contains the values of the violation */
+	bool by_chaos;     /* of drop: the fault `chaos` has dropped the message */
+	bool is_upkeep;    /* of reason: it comes from node_log_upkeep */
+	bool has_failed;   /* of verdict: it is VERDICT_FAILED */
+	bool continues;    /* of verdict: the run goes on, and gets a second verdict */
+};
+
 struct trace_event {
 	sim_time at_ns;
 	enum trace_what what;
@@ -64,16 +75,16 @@ struct trace_event {
 	const char *text;
 	uint64_t view, instance, digest; /* of the reports */
 	const char *detail;              /* of a violation: what happened, in words */
-	bool shows_values;               /* the detail contains the values of the violation */
 	sim_time broken_ns;              /* when it happened, which may be earlier than it was found */
 	bool of_clients;                 /* it is between clients: `instance` is a transaction */
 	uint32_t n_transactions;         /* in the instance */
 	const struct batch *batch;       /* of the reports: the batch; or NULL */
 	transaction_id transaction;
 	uint32_t item;
-	unsigned timer;                  /* its number */
-	uint64_t node_view;              /* the view or term that the node is in; 0 at clients */
-	bool planned;                    /* of leads: the first leader, or a planned rotation */
+	unsigned timer;     /* its number */
+	uint64_t node_view; /* the view or term that the node is in; 0 at clients */
+	struct trace_flags flags;
+	const struct fault_event *fault; /* of fault; else NULL */
 	sim_time busy_until_ns;          /* until then the node's processor sends what the handler gave it; may be past */
 	const struct graph_event *graph; /* of slot and graph (protocols/graph_events.h) */
 	const struct value_step *step;   /* of value (workloads/decision_listener.h) */
@@ -134,16 +145,20 @@ bool trace_chooses_messages(const struct trace_filter *filter);
 /* Does the event pass the filter? It passes if its own kind or its message's kind is wanted. */
 bool trace_wanted(const struct trace_filter *filter, const struct trace_event *event);
 
-/* The text of a TRACE_VERDICT after which the run goes on, and gets a second verdict. */
-extern const char trace_continues[];
 /* The heading for a conflict between two validators, which the caller frees. It omits the digests, since they mean nothing to
  * a reader. NULL: the event is no such conflict. */
 char *trace_conflict_headline(const struct trace_run *run, const struct trace_event *event);
 /* The name of every client's timer. */
 extern const char trace_client_timeout[];
 const char *trace_timer_name(const struct protocol *protocol, unsigned timer);
-/* Is the event the expiry of a timer whose name says that it is a timeout? Diagrams mark these, and no other timers. */
-bool trace_is_timeout(const struct trace_event *event);
+/* Is the event the expiry of a protocol's timeout? Diagrams mark these, and no other timers of the protocol. */
+bool trace_is_timeout(const struct protocol *protocol, const struct trace_event *event);
+bool trace_is_client_timeout(const struct trace_event *event);
+/* Is it an event of a fault of this kind? */
+static inline bool trace_is_fault(const struct trace_event *event, enum fault_kind kind)
+{
+	return event->fault != NULL && event->fault->kind == kind;
+}
 /* The transaction that an event is about, or the first of a mempool's batch. TRANSACTION_NONE: there is none, as in the
  * messages of a protocol. Only a running run can be asked. */
 transaction_id trace_transaction_of(const struct trace_run *run, const struct trace_event *event);
@@ -185,6 +200,7 @@ struct trace_text {
 	FILE *out;
 	const struct trace_filter *filter;
 	struct trace_run run; /* the sink's own */
+	bool omits_views;     /* in the details of proposals, commits and similar reports */
 };
 struct trace_sink trace_text_sink(struct trace_text *text);
 /* The first headings of the columns, by which an existing file is recognised as such a trace. */

@@ -50,8 +50,8 @@ void protocol_watch_graph(const struct protocol *protocol, const struct node *no
 
 /* Writes "round 4, author 0, block 7fe5, parents 0,1,3, ...". Returns false if the message carries no single block. */
 bool protocol_tell_block(const struct protocol *protocol, const struct message *message, char *out, size_t size);
-/* Whether a message, or else a logged reason, only fetches, repeats or acknowledges the blocks of a graph. */
-bool protocol_is_upkeep(const struct protocol *protocol, const struct message *message, const char *reason);
+/* Whether a message only fetches, repeats or acknowledges the blocks of a graph. */
+bool protocol_is_upkeep(const struct protocol *protocol, const struct message *message);
 /* The field about which the author of the message's block lies, or SCRIPT_LIE_EARLY. NULL: there is no such block. */
 const char *protocol_block_lie(const struct protocol *protocol, const struct message *message);
 /* Writes " (mine.lua:12)" if a function of the node's script is running, and otherwise "". */

@@ -5,6 +5,8 @@
 
 #include "sim/types.h"
 
+#include <string.h>
+
 #pragma GCC visibility push(default)
 
 struct timer_kind {
@@ -14,7 +16,15 @@ struct timer_kind {
 	 * can stand under several paths lists each path. NULL: no key sets the timer. */
 	const char *key;
 	bool only_repeats; /* its handler sends old messages again, so nothing waits for it unless a message can be lost */
+	bool is_timeout;   /* diagrams mark its expiry */
+	bool only_ticks;   /* it expires regularly during any wait, so it explains none */
 };
+
+/* A script or a module can also declare a timeout by its name. */
+static inline bool timer_is_named_timeout(const char *name)
+{
+	return strstr(name, "timeout") != NULL;
+}
 
 struct world;
 

@@ -50,12 +50,12 @@ static void draw(void **state, const struct space_time *figure)
 TEST_WITH(test_shades, folder_setup, folder_teardown)
 {
 	static const struct space_time_fault faults[] = {
-		{.at_s = -.03, .line = SIZE_MAX, .text = "loss begins"},
-		{.at_s = -.02, .line = SIZE_MAX, .text = "loss ends"},
-		{.at_s = -.01, .line = SIZE_MAX, .text = "partition begins"},
-		{.at_s = .02, .line = 2, .text = "pause"},
-		{.at_s = .04, .line = SIZE_MAX, .text = "partition ends"},
-		{.at_s = .06, .line = 2, .text = "resume"},
+		{.at_s = -.03, .line = SIZE_MAX, .name = "loss", .phase = FAULT_BEGINS},
+		{.at_s = -.02, .line = SIZE_MAX, .name = "loss", .phase = FAULT_ENDS},
+		{.at_s = -.01, .line = SIZE_MAX, .name = "partition", .phase = FAULT_BEGINS},
+		{.at_s = .02, .line = 2, .name = "pause", .phase = FAULT_BEGINS},
+		{.at_s = .04, .line = SIZE_MAX, .name = "partition", .phase = FAULT_ENDS},
+		{.at_s = .06, .line = 2, .name = "pause", .phase = FAULT_ENDS},
 	};
 	struct space_time figure = make();
 	figure.n_faults = 6;
@@ -69,12 +69,12 @@ TEST_WITH(test_shades, folder_setup, folder_teardown)
 TEST_WITH(test_overlapping_faults_are_shaded_once, folder_setup, folder_teardown)
 {
 	static const struct space_time_fault faults[] = {
-		{.at_s = .01, .line = SIZE_MAX, .text = "loss begins"},
-		{.at_s = .02, .line = SIZE_MAX, .text = "partition begins"},
-		{.at_s = .03, .line = SIZE_MAX, .text = "slow-link begins"},
-		{.at_s = .04, .line = SIZE_MAX, .text = "slow-link ends"},
-		{.at_s = .05, .line = SIZE_MAX, .text = "loss ends"},
-		{.at_s = .07, .line = SIZE_MAX, .text = "partition ends"},
+		{.at_s = .01, .line = SIZE_MAX, .name = "loss", .phase = FAULT_BEGINS},
+		{.at_s = .02, .line = SIZE_MAX, .name = "partition", .phase = FAULT_BEGINS},
+		{.at_s = .03, .line = SIZE_MAX, .name = "slow-link", .phase = FAULT_BEGINS},
+		{.at_s = .04, .line = SIZE_MAX, .name = "slow-link", .phase = FAULT_ENDS},
+		{.at_s = .05, .line = SIZE_MAX, .name = "loss", .phase = FAULT_ENDS},
+		{.at_s = .07, .line = SIZE_MAX, .name = "partition", .phase = FAULT_ENDS},
 	};
 	struct space_time figure = make();
 	figure.n_faults = 6;

@@ -383,6 +383,7 @@ TEST(a_violation_is_told_with_its_values)
 	write_file("twice.yaml", "validators: 1\nprotocol: twice.lua\nworkload: requests\nstop: {items: 2}\n");
 	expect("$SYNOD trace twice.yaml --kind violated", 0,
 		"of this instance (digest 48b2), but another batch was committed (digest db02)");
+	expect("$SYNOD run twice.yaml -q -o twice.h5; $SYNOD show twice.h5", 0, "; the client received digest 48b2");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);

@@ -405,6 +405,19 @@ TEST(a_copy_cites_its_original)
 		0, "{ongaro2014,");
 }
 
+TEST(a_module_s_timer_is_a_timeout_by_its_name)
+{
+	expect(
+		"$INSTALLED trace small.yaml --module all.so -o plain.html && ! grep '\"is_timeout\": *1' plain.html", 0, NULL);
+	expect(
+		"cp -r $PREFIX/share/doc/synod/examples timed && cd timed && sed -i 's/the next epoch that it leads/epoch timeout/' streamlet.c && "
+		"PATH=$PREFIX/bin:$PATH sh -e ../example/make.sh",
+		0, NULL);
+	expect(
+		"$INSTALLED trace small.yaml --module timed/example.so -o timed.html && grep -q '\"is_timeout\": *1' timed.html",
+		0, NULL);
+}
+
 /* The workload `kv` has a count `retries`, and `requests` has none. */
 TEST(a_count_of_a_variant_is_not_mistaken_for_another)
 {

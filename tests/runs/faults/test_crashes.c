@@ -352,14 +352,17 @@ TEST(what_befell)
 		static const struct {
 			double time_s;
 			int64_t node;
-			const char *event;
-		} rows[] = {{1, 3, "crash"}, {2, -1, "partition begins"}, {3, 3, "restart"}, {4, -1, "partition ends"},
-			{5, 2, "pause"}, {6, 2, "resume"}};
+			const char *event, *fault, *phase;
+		} rows[] = {{1, 3, "crash", "crash", "begins"}, {2, -1, "partition begins", "partition", "begins"},
+			{3, 3, "restart", "crash", "ends"}, {4, -1, "partition ends", "partition", "ends"},
+			{5, 2, "pause", "pause", "begins"}, {6, 2, "resume", "pause", "ends"}};
 		assert_int_equal(n_rows(outcome, TABLE_FAULTS), 6);
 		for (size_t row = 0; row < 6; row++) {
 			assert_true(real_at(outcome, TABLE_FAULTS, row, "time_s") == rows[row].time_s);
 			assert_int_equal(int_at(outcome, TABLE_FAULTS, row, "node"), rows[row].node);
 			assert_string_equal(string_at(outcome, TABLE_FAULTS, row, "event"), rows[row].event);
+			assert_string_equal(string_at(outcome, TABLE_FAULTS, row, "fault"), rows[row].fault);
+			assert_string_equal(string_at(outcome, TABLE_FAULTS, row, "phase"), rows[row].phase);
 		}
 		outcome_close(outcome);
 	}

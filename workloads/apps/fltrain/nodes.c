@@ -183,7 +183,7 @@ static void on_own_models(struct outside *outside, void *state, uint64_t unused)
 /* A transfer waits for a store node that is unavailable. No key sets the length of these outages, only their share. */
 const struct app_timer nodes_timers[] = {
 	[NODES_TIMER_BEGIN] = {{"begin of the session", "workload.plan.begins workload.epoch"}, on_begin},
-	[NODES_TIMER_EPOCH] = {{"epoch", "workload.epoch"}, on_epoch},
+	[NODES_TIMER_EPOCH] = {{"epoch", "workload.epoch", .only_ticks = true}, on_epoch},
 	[NODES_TIMER_START] = {{"retry of the start", "workload.epoch"}, requests_start, requests_await_start},
 	[NODES_TIMER_GOVERN] = {{"the owner's order", "workload.pause_at workload.resume_at workload.stop_at"}, on_govern},
 	[NODES_TIMER_TRANSFER] = {{"transfers begin", NULL}, on_transfer}, /* expires at once */

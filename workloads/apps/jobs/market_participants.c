@@ -531,7 +531,7 @@ static void on_executed(struct outside *outside, void *state, uint64_t job)
 
 const struct app_timer market_timers[] = {
 	[MARKET_TIMER_BEGIN] = {{"registrations", NULL}, advance_all}, /* expires at once */
-	[MARKET_TIMER_EPOCH] = {{"epoch", "workload.epoch"}, on_epoch},
+	[MARKET_TIMER_EPOCH] = {{"epoch", "workload.epoch", .only_ticks = true}, on_epoch},
 	[MARKET_TIMER_DONE] = {{"work done", "workload.work"}, on_done, is_still_assigned},
 	[MARKET_TIMER_DELIVERY] = {{"retry of a delivery", "workload.epoch"}, on_done, is_still_assigned},
 	[MARKET_TIMER_RECOMPUTED] = {{"result recomputed", "workload.work"}, on_recomputed},
