@@ -1,6 +1,7 @@
 /* Spells options and commands for the caller (base/for_python.h). The caller of each function owns the buffer. */
 #include "base/for_python.h"
 
+#include "base/text_split.h"
 #include "base/text_wrap.h"
 
 #include <assert.h>
@@ -24,7 +25,7 @@ bool is_for_python(void)
 static void append_keyword(char out[FOR_CALLER_BYTES], char *option)
 {
 	char *value = option + strlen("--");
-	char *name = strsep(&value, " ");
+	char *name = text_split(&value, " ");
 	for (char *hyphen = name; (hyphen = strchr(hyphen, '-')) != NULL;) {
 		*hyphen = '_';
 	}
@@ -33,7 +34,7 @@ static void append_keyword(char out[FOR_CALLER_BYTES], char *option)
 	if (value == NULL) {
 		return;
 	}
-	const char *first = strsep(&value, "=");
+	const char *first = text_split(&value, "=");
 	if (value == NULL) {
 		APPEND(out, "\"%s\"", first);
 	} else {
@@ -44,9 +45,9 @@ static void append_keyword(char out[FOR_CALLER_BYTES], char *option)
 /* `command` is "synod" and its arguments. */
 static void append_call(char out[FOR_CALLER_BYTES], char *command)
 {
-	APPEND(out, "%s.call(", strsep(&command, " "));
+	APPEND(out, "%s.call(", text_split(&command, " "));
 	while (command != NULL) {
-		const char *argument = strsep(&command, " ");
+		const char *argument = text_split(&command, " ");
 		APPEND(out, "\"%s\"%s", argument, command == NULL ? ")" : ", ");
 	}
 }
@@ -56,7 +57,7 @@ static void append_placeholder(char out[FOR_CALLER_BYTES], const char *placehold
 	char copy[FOR_CALLER_BYTES] = "";
 	APPEND(copy, "%.*s", (int)n, placeholder);
 	char *in_python = copy;
-	char *in_shell = strsep(&in_python, "|");
+	char *in_shell = text_split(&in_python, "|");
 	if (!is_for_python()) {
 		APPEND(out, "%s", in_shell);
 	} else if (in_python != NULL) {
