@@ -20,12 +20,13 @@ static void set_fault(char codes[CODES_MAX][CODE_BYTES], const char *name, size_
 	snprintf(codes[1], CODE_BYTES, "%s", fault_phase_name(phase));
 }
 
-/* Those releases did not treat the events of `stabilise` and `disk` as a beginning and an end. */
 static void derive_fault(const char *event, char codes[CODES_MAX][CODE_BYTES])
 {
 	static const struct fault_event known[] = {{"crash", "crash", FAULT_BEGINS}, {"restart", "crash", FAULT_ENDS},
 		{"pause", "pause", FAULT_BEGINS}, {"resume", "pause", FAULT_ENDS}, {"flap down", "flap down", FAULT_DOWN},
-		{"flap up", "flap down", FAULT_UP}};
+		{"flap up", "flap down", FAULT_UP}, {"not stable", "instability", FAULT_BEGINS},
+		{"stable", "instability", FAULT_ENDS}, {"disk fails", "disk fault", FAULT_BEGINS},
+		{"disk works", "disk fault", FAULT_ENDS}};
 	for (size_t i = 0; i < sizeof(known) / sizeof(*known); i++) {
 		if (strcmp(event, known[i].text) == 0) {
 			set_fault(codes, known[i].name, strlen(known[i].name), known[i].phase);

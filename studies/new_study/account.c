@@ -5,6 +5,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "scenarios/scenario.h"
+#include "scenarios/table_statement.h"
 
 #include <string.h>
 

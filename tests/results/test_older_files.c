@@ -80,6 +80,7 @@ TEST(the_words_of_faults_and_violations_become_codes)
 	} rows[] = {{TABLE_FAULTS, "restart", {"crash", "ends"}}, {TABLE_FAULTS, "rule 3 begins", {"rule 3", "begins"}},
 		{TABLE_FAULTS, "slow-link ends", {"slow-link", "ends"}}, {TABLE_FAULTS, "step: restart", {"restart", "step"}},
 		{TABLE_FAULTS, "flap up", {"flap down", "up"}}, {TABLE_FAULTS, "chaos: restart", {"", ""}},
+		{TABLE_FAULTS, "stable", {"instability", "ends"}},
 		{TABLE_VIOLATIONS, "the validator has executed all instances up to this", {"lost-transaction"}},
 		{TABLE_VIOLATIONS, "committed different batches in one instance", {""}}};
 	for (size_t i = 0; i < COUNT(rows); i++) {
