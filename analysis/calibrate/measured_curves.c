@@ -100,14 +100,17 @@ static void draw_panel(struct plot *plot, const struct measured_curves *figure, 
 	const struct quantity y = quantity_describe(&figure->kpis[kpi], ys.high);
 	struct unit_scale unit = {1, ""};
 	char x_label[LABEL_MAX] = "row";
+	const char *x_unit = "";
 	if (figure->x_key != NULL) {
 		unit = unit_scale_of(figure->x_unit, xs.high, false);
-		key_label(x_label, figure->x_key, unit.unit);
+		const struct key_words words = key_words_of(figure->x_key, "");
+		key_label(x_label, &words, unit.unit);
+		x_unit = key_unit(&words, unit.unit);
 	}
 	struct panel panel = {.column = kpi % plot->n_side_by_side,
 		.row = kpi / plot->n_side_by_side,
-		.x_label = x_label,
-		.y_label = y.axis,
+		.x_label = {x_label, x_unit},
+		.y_label = quantity_axis(&y),
 		.x_whole = x_whole && unit.scale == 1};
 	panel.log_x = set_axis(xs, unit.scale, &panel.x_min, &panel.x_max) && figure->x_key != NULL;
 	panel.log_y = set_axis(ys, y.scale, &panel.y_min, &panel.y_max);

@@ -158,18 +158,7 @@ void frame_name_attackers(struct frame *frame)
 		const struct attack_key key = key_of(attack, "");
 		text_clean(factor->whose, sizeof(factor->whose),
 			kind_names_attack(frame, attack) ? setting(frame, 0, attack, ".kind") : key.text, LEVEL_SHOWN);
-		factor_add_whose(factor, factor->label);
-		factor_add_whose(factor, factor->bare);
-	}
-}
-
-void factor_add_whose(const struct factor *factor, char label[LABEL_MAX])
-{
-	char *noun = strstr(label, "attacker"), rest[LABEL_MAX];
-	if (factor->whose[0] != '\0' && noun != NULL && factor_counts_attackers(factor)) {
-		snprintf(rest, sizeof(rest), "%s", noun);
-		*noun = '\0';
-		text_append(label, LABEL_MAX, "%s %s", factor->whose, rest);
+		factor_set_labels(factor, factor->unit);
 	}
 }
 

@@ -17,8 +17,6 @@ double frame_share_of(const struct frame *frame, const char *part, size_t row);
 
 /* Sets `whose` of each key of one attack that does not have all the attackers, and adds it to the key's labels. O(rows). */
 void frame_name_attackers(struct frame *frame);
-/* Turns "1 attacker" into "1 collude attacker" if the factor has such a word. */
-void factor_add_whose(const struct factor *factor, char label[LABEL_MAX]);
 /* The key for level_words and levels_shorten, which must not call a level "no attack" beside another attack. */
 const char *factor_words_key(const struct factor *factor);
 

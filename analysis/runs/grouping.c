@@ -299,19 +299,16 @@ void grouping_level_words(const struct grouping *grouping, size_t level, char ou
 	} else if (strcmp(text, "on") == 0 || strcmp(text, "off") == 0 || strcmp(text, "auto") == 0) {
 		snprintf(out, LEVEL_WORDS_MAX, "%s %s", factor->bare, text);
 	} else if (text[0] != '[' && level_number(text, &number)) {
-		size_t n = strlen(factor->bare);
-		bool counted = word_is_plural(factor->bare) && number >= 0 && floor(number) == number;
-		if (counted) { /* "no attackers", "1 attacker" */
-			snprintf(out, LEVEL_WORDS_MAX, "%s %.*s", number == 0 ? "no" : text, (int)(number == 1 ? n - 1 : n),
-				factor->bare);
+		const struct key_words *words = &factor->words;
+		if (words->one[0] != '\0' && !words->is_share && number >= 0 && floor(number) == number) {
+			/* "no attackers", "1 attacker" */
+			snprintf(out, LEVEL_WORDS_MAX, "%s %s", number == 0 ? "no" : text, number == 1 ? words->one : words->prose);
 		} else if (factor->renamed || factor->whose[0] != '\0') {
 			factor_level_label(out, factor, own);
 		} else {
-			level_label(out, factor->key, factor->unit, text);
+			level_label(out, factor->key, "", factor->unit, text);
 		}
-	} else if (level_nodes_words(out, factor->key, text)) {
-		factor_add_whose(factor, out);
-	} else {
+	} else if (!level_nodes_words(out, factor->key, factor->whose, text)) {
 		out[0] = '\0';
 		factor_describe(factor, own, out, LEVEL_WORDS_MAX);
 	}

@@ -132,5 +132,6 @@ void quantity_follow(struct quantity *quantity, const char *text)
 	quantity->scale *= stated.scale;
 	quantity->share = quantity->share && quantity->scale == 100;
 	strcpy(quantity->unit, stated.unit);
+	quantity->drawn[0] = '\0';
 	snprintf(quantity->axis, sizeof(quantity->axis), "%s (%s)", quantity->name, quantity->unit);
 }

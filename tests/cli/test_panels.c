@@ -489,6 +489,22 @@ TEST(default_panels_keep_an_outage_that_is_not_recognised)
 		NAMES, 0, "# longest outage");
 }
 
+TEST(a_name_for_the_protocol_key_leaves_its_values_alone)
+{
+	write_file("n.txt", "protocol = Algorithm\n");
+	expect_of("validators: 4\nworkload: requests\nstop: {items: 5}\nsweep: {protocol: [none, raft]}\n",
+		RUN "$SYNOD plot r.h5 --kind box --names n.txt -o f.svg >&2 && cat f.gp", 0, " for each Algorithm'");
+}
+
+/* The label "bytes stored" has no brackets, since it names its unit. */
+TEST(an_axis_knows_a_unit_that_its_label_omits)
+{
+	expect_of("validators: 4\nworkload: {kind: fltrain, data: synthetic, rows: 40, features: 2}\nstop: {items: 2}\n"
+			  "sweep: {protocol: [central, raft]}\n",
+		RUN "$SYNOD plot r.h5 --kind box --kpi bytes_stored --yrange '0:9 kB' -o f.svg >&2 && cat f.gp", 0,
+		"set yrange [0:9000]");
+}
+
 TEST(unequal_automatic_tolerances_give_way_to_the_error)
 {
 	write_file("s.yaml",

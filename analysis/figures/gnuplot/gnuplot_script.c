@@ -6,7 +6,6 @@
 #include "run_gnuplot.h"
 #include "runs/level_names.h"
 #include "figures/layout/text_width.h"
-#include "figures/time_limits.h"
 #include "figures/layout/user_axes.h"
 
 #include "base/cleanup.h"
@@ -159,9 +158,8 @@ size_t plot_name_x(struct plot *plot, const struct axis *x)
 static void set_sizes(struct plot *plot, size_t n_legend_rows, size_t n_title_lines, size_t n_caption_lines)
 {
 	const struct page *page = &plot->page;
-	char own[512], reworded[AXIS_TEXT_BYTES];
-	const char *y_label = axis_text(plot->request->frame, page->y_label, reworded);
-	y_label = plot->request->y_label != NULL ? plot->request->y_label : y_label;
+	char own[512];
+	const char *y_label = plot->request->y_label != NULL ? plot->request->y_label : page->y_label;
 	double numbers = 47 + LEADING_PT * (double)(wrap_y(page, y_label == NULL ? "" : y_label, own) - 1);
 	double first = page->left_pt > 0 ? page->left_pt : numbers,
 		   others = !page->shared_y                                    ? first + GUTTER_PT
@@ -606,14 +604,15 @@ static void bound_axis(double *low, double *high)
 	*high = *high > far ? far : *high <= -far ? -far / 10 : *high;
 }
 
-static void keep_label(struct kept_label *kept, const char *label)
+static void keep_label(struct kept_label *kept, struct axis_label label)
 {
-	if (label == NULL) {
+	if (label.text == NULL) {
 		return;
 	}
-	kept->varies |= kept->exists && strncmp(kept->text, label, sizeof(kept->text) - 1) != 0;
+	kept->varies |= kept->exists && strncmp(kept->text, label.text, sizeof(kept->text) - 1) != 0;
 	kept->exists = true;
-	snprintf(kept->text, sizeof(kept->text), "%s", label);
+	snprintf(kept->text, sizeof(kept->text), "%s", label.text);
+	snprintf(kept->unit, sizeof(kept->unit), "%s", label.unit != NULL ? label.unit : "");
 }
 
 void plot_panel(struct plot *plot, struct panel *panel)
@@ -621,7 +620,8 @@ void plot_panel(struct plot *plot, struct panel *panel)
 	user_axes_set_ranges(plot, panel);
 	bound_axis(&panel->x_min, &panel->x_max);
 	bound_axis(&panel->y_min, &panel->y_max);
-	const char *own_x_label = user_axes_choose_time_unit(plot, panel);
+	char long_time[LABEL_MAX];
+	const struct axis_label own_x_label = user_axes_choose_time_unit(plot, panel, long_time);
 	const struct page *page = &plot->page;
 	size_t column, row_at;
 	set_place(plot, panel, &column, &row_at);
@@ -645,9 +645,8 @@ void plot_panel(struct plot *plot, struct panel *panel)
 	script_begin_names(plot);
 	const double label_pt = write_y_axis(plot, panel, has_y);
 	user_axes_mark(plot, panel);
-	char label[512], x_text[AXIS_TEXT_BYTES], y_text[AXIS_TEXT_BYTES];
-	const char *x_label = axis_text(plot->request->frame, own_x_label, x_text);
-	const char *y_label = axis_text(plot->request->frame, panel->y_label, y_text);
+	char label[512];
+	const char *x_label = axis_drawn(own_x_label), *y_label = axis_drawn(panel->y_label);
 	x_label = x_label == NULL ? NULL : chosen(plot->request->x_label, x_label);
 	y_label = y_label == NULL ? NULL : chosen(plot->request->y_label, y_label);
 	keep_label(&plot->x_label, own_x_label);

@@ -87,7 +87,8 @@ struct page {
 
 struct panel {
 	size_t column, row;
-	const char *title, *x_label, *y_label;
+	const char *title;
+	struct axis_label x_label, y_label;
 	double x_min, x_max, y_min, y_max; /* x only without names: else it is -0.5 to n - 0.5 */
 	bool log_x, log_y;                 /* logarithmic; the minimum must be above 0 */
 	bool x_whole;                      /* whole numbers only */
@@ -100,7 +101,7 @@ struct panel {
 
 /* The label of an axis in the last panel that has one. It is a copy, since a panel's label may end before the plot does. */
 struct kept_label {
-	char text[1024];
+	char text[1024], unit[24];
 	bool exists;
 	bool varies; /* panels have different labels */
 };
@@ -131,7 +132,7 @@ struct plot {
 	struct kept_label x_label, y_label;
 	bool wrong_x_range, wrong_y_range;  /* the user's ranges do not fit these axes */
 	struct figure_range x_data, y_data; /* of all panels */
-	char x_unit[24], y_unit[24];        /* of the last panel; "": none */
+	char x_unit[24], y_unit[24];        /* of the last panel's data, which a long time axis converts; "": none */
 	char mark[64];                      /* the value of the user's mark, for the legend */
 	bool marked;                        /* some panel has the user's mark */
 };
@@ -182,7 +183,7 @@ void script_name_place(struct plot *plot, char axis, size_t place, const char *n
 void script_name_x(struct plot *plot, const struct axis *x);
 /* Records the group of runs in the last panel, if the comments of its blocks do not name it. */
 void script_name_group(struct plot *plot, const char *name);
-/* Records the whole name behind one with an ellipsis. plot_end records those of the swept values. */
+/* Records the whole name behind a shortened one. plot_end records those of the swept values. */
 void script_name_whole(struct plot *plot, const char *shown, const char *whole);
 
 /* Writes a label at a point of the page, with gnuplot's options `how`. */

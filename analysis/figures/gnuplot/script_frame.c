@@ -24,7 +24,7 @@ static void write_file_line(const struct plot *plot, const char *before, const c
 	fprintf(plot->script, "%s\n", after);
 }
 
-/* `synod verify` reads these comments, and draws the figure again with the same options. */
+/* `synod verify` takes the digest and the options from these comments, and draws the figure again. */
 static void write_origin(const struct plot *plot)
 {
 	const struct figures_request *request = plot->request;
@@ -84,7 +84,7 @@ static void write_field(FILE *out, const char *before, const char *text)
 	fprintf(out, "%s%s", before, clean);
 }
 
-/* A label may contain commas and colons, but no tab. The Python package therefore asks for a tab before each field. */
+/* A label may contain commas and colons, but no tab. The Python package and `synod verify` therefore ask for a tab before each field. */
 size_t plot_block(struct plot *plot, const struct block_heading *heading)
 {
 	const bool has_tabs = getenv(TABS_VARIABLE) != NULL;
@@ -132,7 +132,7 @@ void script_name_x(struct plot *plot, const struct axis *x)
 void script_name_whole(struct plot *plot, const char *shown, const char *whole)
 {
 	FILE *out = plot->names;
-	if (strstr(shown, "…") != NULL && strcmp(shown, whole) != 0) {
+	if (strcmp(shown, whole) != 0) {
 		fputs("# shortened: ", out);
 		write_name(out, shown);
 		fputs("# whole: ", out);
@@ -148,7 +148,10 @@ void script_write_names(struct plot *plot)
 		for (size_t level = 0; level < factor->n_levels && !factor->ascends; level++) {
 			static const size_t widths[] = {LEVEL_SHOWN, TIC_SHOWN, LEVEL_NAMED};
 			for (size_t i = 0; i < sizeof(widths) / sizeof(widths[0]); i++) {
-				script_name_whole(plot, factor_short_name(factor, level, widths[i]), factor_whole_name(factor, level));
+				if (factor_name_form(factor, level, widths[i]) != NAME_WHOLE) {
+					script_name_whole(
+						plot, factor_short_name(factor, level, widths[i]), factor_whole_name(factor, level));
+				}
 			}
 		}
 	}

@@ -97,12 +97,12 @@ static enum figure_outcome accuracy_draw(struct accuracy *accuracy, struct figur
 		.rows = grid ? accuracy->n : n,
 		.n_panels = panels->n == 1 ? n : 0,
 		.panels = panels->n > 1 ? panels : NULL,
-		.x_label = layout_x_label(layout),
+		.x_label = layout_x_label(layout).text,
 		.shared_y = true,
 		.x = x};
 	page.panel_pt = grid ? 100 : fmin(100, COLUMN_PT / (double)page.rows); /* the figure has to fit into a column */
 	for (size_t k = 0; k < accuracy->n; k++) {
-		page_fit_label(&page, accuracy->kpis[k]->quantity.axis);
+		page_fit_label(&page, quantity_axis(&accuracy->kpis[k]->quantity));
 	}
 	bars_legend(&page, layout);
 	bars_choose_form(&page, job->request, bars, n);

@@ -414,8 +414,8 @@ static enum figure_outcome boxes_draw(
 		.columns = x->n * axes[AXIS_COLOUR].n > SIDE_BY_SIDE_MAX ? 1 : grid_columns(panels->n),
 		.panel_pt = panels->n > 3 ? 100 : 130,
 		.panels = panels->n > 1 ? panels : NULL,
-		.x_label = layout_x_label(&boxes->layout),
-		.y_label = boxes->kpi->quantity.axis,
+		.x_label = layout_x_label(&boxes->layout).text,
+		.y_label = axis_drawn(quantity_axis(&boxes->kpi->quantity)),
 		.shared_y = true,
 		.x = x};
 	page.n_panels = panels->n;
@@ -436,7 +436,7 @@ static enum figure_outcome boxes_draw(
 			.row = p / page.columns,
 			.title = panels->names[p],
 			.x_label = layout_x_label(&boxes->layout),
-			.y_label = boxes->kpi->quantity.axis,
+			.y_label = quantity_axis(&boxes->kpi->quantity),
 			.y_min = boxes->log_y ? boxes->least : bottom,
 			.y_max = boxes->log_y ? boxes->largest : boxes->largest + 0.06 * range,
 			.log_y = boxes->log_y,

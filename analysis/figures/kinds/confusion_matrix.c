@@ -102,7 +102,7 @@ static void draw_matrix(const struct matrices *all, struct plot *plot, size_t gr
 		&(struct panel){.column = group % columns,
 			.row = group / columns,
 			.title = plot->page.panels != NULL ? title : NULL,
-			.x_label = plot->page.x_label,
+			.x_label = PLAIN_AXIS(plot->page.x_label),
 			.y_min = -.5,
 			.y_max = (double)n - .5});
 	plot_label(plot, plot->panel_left - plot->page.left_pt + 2 * PAD_PT, plot->panel_top - plot->page.panel_pt / 2,

@@ -121,8 +121,11 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 	layout_describe_runs(layout, layout->replications.most > 2, caption, sizeof(caption));
 	bool wide = cost->n > 2 || n_bars > 10;
 	/* Names need no label under each panel if the title has their key. */
-	bool named = cost->n > 1 && x->n_factors == 1 && strstr(title, layout_x_label(layout)) != NULL;
-	const char *x_label = named && job->request->x_label == NULL ? NULL : layout_x_label(layout);
+	const struct factor *key = &layout->frame->factors[x->factors[0]];
+	const bool named = cost->n > 1 && x->n_factors == 1 && title_names_key(key) &&
+		strcmp(key->words.prose, layout_x_label(layout).text) == 0;
+	const struct axis_label x_label = named && job->request->x_label == NULL ? PLAIN_AXIS(NULL)
+																			 : layout_x_label(layout);
 	struct page page = {.title = title,
 		.caption = caption,
 		.wide = wide,
@@ -130,7 +133,7 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 			: is_availability(job) || n_bars > 20 ? 1
 												  : 2,
 		.panel_pt = 104,
-		.x_label = x_label,
+		.x_label = x_label.text,
 		.inner_x = true,
 		.x = x};
 	if (!wide && n_bars > 2 && page.columns > 1) { /* side by side, the names would touch */
@@ -140,7 +143,7 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 	}
 	page.n_panels = cost->n;
 	for (size_t i = 0; i < cost->n; i++) {
-		page_fit_label(&page, cost->bars[i].kpi->quantity.axis);
+		page_fit_label(&page, quantity_axis(&cost->bars[i].kpi->quantity));
 	}
 	bars_legend(&page, layout);
 	bars_choose_form(&page, job->request, cost->bars, cost->n);

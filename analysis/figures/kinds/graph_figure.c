@@ -10,8 +10,8 @@ static void draw_panel(struct plot *plot, const struct graph_picture *picture, u
 {
 	struct panel panel = {.column = side % plot->page.columns,
 		.row = side / plot->page.columns,
-		.x_label = "round",
-		.y_label = "author",
+		.x_label = PLAIN_AXIS("round"),
+		.y_label = PLAIN_AXIS("author"),
 		.x_min = (double)picture->first_round - .5,
 		.x_max = (double)picture->last_round + .5,
 		.y_max = picture->n_authors};

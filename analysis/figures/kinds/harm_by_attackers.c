@@ -86,7 +86,7 @@ static void draw_f(const void *of, size_t p, struct plot *plot, const struct pan
 {
 	const struct severity *severity = of;
 	const struct quantity *first = &severity->curves->kpis[0]->quantity;
-	bool decisions = panel->y_label == first->axis && (first->of == NULL || strcmp(first->of, SHARE_OF_RUNS) != 0);
+	bool decisions = panel->y_label.text == first->axis && (first->of == NULL || strcmp(first->of, SHARE_OF_RUNS) != 0);
 	const struct axis *colours = &severity->curves->layout.axes[AXIS_COLOUR];
 	size_t n_colours = colours->n;
 	struct bounds bounds;
@@ -153,7 +153,7 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 		.behind = draw_f};
 	for (size_t row = 0; row < severity->n_kpis; row++) {
 		drawing.panels[row] = (struct panel){
-			.x_label = "attackers", .x_min = -.02 * most, .x_max = most * 1.02, .x_whole = true};
+			.x_label = PLAIN_AXIS("attackers"), .x_min = -.02 * most, .x_max = most * 1.02, .x_whole = true};
 		if (severity->along_key) {
 			drawing.panels[row].x_label = layout_x_label(&curves->layout);
 			drawing.panels[row].x_whole = factor_counts_nodes(&curves->job->frame->factors[curves->x]);

@@ -5,7 +5,6 @@
 #include "base/note_list.h"
 #include "figures/sweep_subjects.h"
 #include "figures/layout/text_width.h"
-#include "figures/time_limits.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -269,9 +268,7 @@ static void describe_cells(const struct heat *heat, size_t n, char caption[CAPTI
 	const struct axis *x = &layout->axes[AXIS_X], *y = &layout->axes[AXIS_COLOUR], *others = &layout->axes[AXIS_PANEL];
 	char count[64], of[300] = "";
 	for (size_t f = 0; f < others->n_factors; f++) {
-		char word[LABEL_MAX];
-		key_prose(word, &layout->frame->factors[others->factors[f]]);
-		list_append(of, sizeof(of), word, f, others->n_factors);
+		list_append(of, sizeof(of), layout->frame->factors[others->factors[f]].words.prose, f, others->n_factors);
 	}
 	const bool is_neutral = heat->kpi->pivot.meaning.neither_is_better && !heat->low_is_worse;
 	const char *darker = "worse";
@@ -328,8 +325,7 @@ static enum figure_outcome draw_heat(struct heat *heat, size_t n, struct figure_
 	layout_describe_runs(layout, false, caption, sizeof(caption));
 	const double left_pt = 20 + 4.6 * (double)longest;
 	const double needed_pt = left_pt + (double)x->n * fmax(heat->label_pt, heat[n - 1].label_pt) + bar_pt + 2 * PAD_PT;
-	char reworded[AXIS_TEXT_BYTES];
-	const char *quantity = axis_text(job->frame, heat->kpi->quantity.axis, reworded);
+	const char *quantity = axis_drawn(quantity_axis(&heat->kpi->quantity));
 	char *names[MAPS_MAX] = {heat->kpi->quantity.axis, heat[n - 1].kpi->quantity.axis};
 	const struct axis maps = {.n = n, .names = names};
 	const struct note_phrase both = note_phrase("%s and %s", heat->kpi->quantity.name, heat[n - 1].kpi->quantity.name);
@@ -341,7 +337,7 @@ static enum figure_outcome draw_heat(struct heat *heat, size_t n, struct figure_
 		.panel_pt = fmax(22 * (double)y->n + 4, job->request->height_pt > 0 ? 0 : label_pt),
 		.right_pt = bar_pt,
 		.left_pt = left_pt,
-		.x_label = layout_x_label(layout),
+		.x_label = layout_x_label(layout).text,
 		.x = x};
 	struct plot plot;
 	if (!plot_begin(&plot, job->request, job->name, &page, error)) {
@@ -371,7 +367,8 @@ static bool title_fits(const struct heat *heat, const struct figure_job *job, st
 	const struct stated_unit stated = stated_unit(job->request->title, heat->kpi->quantity.unit);
 	bool fits = stated.fit != UNIT_CONFLICTS;
 	for (size_t f = 0; f < job->frame->n_factors; f++) {
-		fits |= stated_unit(job->frame->factors[f].label, stated.unit).fit == UNIT_FITS;
+		const char *unit = job->frame->factors[f].shown_unit;
+		fits |= unit[0] != '\0' && !isnan(stated_ratio(stated.unit, unit));
 	}
 	return fits ||
 		FAILURE(error, "--title says `%s`, but the cells show the %s", stated.unit, heat->kpi->quantity.axis);

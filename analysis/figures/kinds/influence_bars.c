@@ -92,7 +92,7 @@ static enum figure_outcome draw_bars(
 	char title[200], caption[CAPTION_MAX];
 	double longest = 0;
 	for (size_t key = 0; key < influence->n_keys; key++) {
-		bars->whole[key] = job_key_label(job, influence->keys[key], false);
+		bars->whole[key] = job_key_label(job, influence->keys[key], false).text;
 		text_clean(bars->names[key], sizeof(bars->names[key]), bars->whole[key], NAME_CHARACTERS);
 		longest = fmax(longest, text_pt(bars->names[key], 8));
 	}
@@ -119,7 +119,7 @@ static enum figure_outcome draw_bars(
 			&(struct panel){.column = part % columns,
 				.row = part / columns,
 				.title = settings->names[settings->of_row[influence->grouping.part_row[part]]],
-				.x_label = page.x_label,
+				.x_label = {page.x_label, "%"},
 				.x_max = 1.17 * fmax(bars->largest, 1),
 				.y_min = -.6,
 				.y_max = (double)influence->n_keys - .4});

@@ -27,13 +27,14 @@ struct parts {
 /* A part's entry in the legend. */
 static const char *explained(const char *part)
 {
-	static const char *const texts[] = {"client: wait to send or retry", "propagation: requests, proposals, replies",
-		"quorum: travel of the last vote", "queue: CPUs, interfaces, faults", "batching: wait for a proposal",
-		"leader: wait to become leader", "timeout: wait for a timer", "order: earlier instances, execution",
-		"storage: writes and computations"};
+	static const char *const texts[][2] = {{"client", "client: wait to send or retry"},
+		{"propagation", "propagation: requests, proposals, replies"}, {"quorum", "quorum: travel of the last vote"},
+		{"queue", "queue: CPUs, interfaces, faults"}, {"batching", "batching: wait for a proposal"},
+		{"leader", "leader: wait to become leader"}, {"timeout", "timeout: wait for a timer"},
+		{"order", "order: earlier instances, execution"}, {"storage", "storage: writes and computations"}};
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
-		if (strncmp(texts[i], part, strlen(part)) == 0 && texts[i][strlen(part)] == ':') {
-			return texts[i];
+		if (strcmp(texts[i][0], part) == 0) {
+			return texts[i][1];
 		}
 	}
 	return part;
@@ -112,12 +113,12 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 	layout_title(&parts->layout, "composition of the latency", title, sizeof(title));
 	layout_describe(&parts->layout, caption, sizeof(caption));
 	layout_describe_runs(&parts->layout, false, caption, sizeof(caption));
-	const char *x_label = x->n_factors > 1 ? NULL : layout_x_label(&parts->layout);
+	const struct axis_label x_label = x->n_factors > 1 ? PLAIN_AXIS(NULL) : layout_x_label(&parts->layout);
 	struct page page = {.title = title,
 		.caption = caption,
 		.wide = x->n > 6,
 		.panel_pt = 150,
-		.x_label = x_label,
+		.x_label = x_label.text,
 		.y_label = latency.axis,
 		.x = x};
 	for (size_t p = parts->n; p-- > 0;) { /* in the order of the stack, which also holds in a grey print */
@@ -130,7 +131,8 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 		free(below);
 		return FIGURE_FAILED;
 	}
-	struct panel panel = {.x_label = x_label, .y_label = latency.axis, .y_max = parts->largest * latency.scale * 1.1};
+	struct panel panel = {
+		.x_label = x_label, .y_label = quantity_axis(&latency), .y_max = parts->largest * latency.scale * 1.1};
 	plot_panel(&plot, &panel);
 	for (size_t i = 0; i < x->n; i++) {
 		const struct estimate bar = estimate_at(parts->latencies, (size_t[AXIS_N]){[AXIS_X] = i});

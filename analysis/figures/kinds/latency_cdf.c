@@ -197,8 +197,8 @@ static enum figure_outcome draw_curves(struct cdf *cdf, bool log_x, struct resul
 	}
 	const struct curves_drawing drawing = {.title = "latency of items",
 		.style = "steps",
-		.panels = {{.x_label = quantity.axis,
-			.y_label = "items answered (%)",
+		.panels = {{.x_label = quantity_axis(&quantity),
+			.y_label = UNIT_AXIS("items answered", "%"),
 			.x_min = (log_x ? cdf->least / 1.05 : left) * quantity.scale,
 			.x_max = right * quantity.scale,
 			.log_x = log_x,

@@ -56,7 +56,7 @@ static enum figure_outcome draw_curves(struct curves *curves, unsigned logarithm
 		.style = "lines",
 		.cut = true,
 		.tics_at_points = curves_are_spaced(curves),
-		.panels = {{.x_label = factor_axis_label(&curves->job->frame->factors[curves->x]),
+		.panels = {{.x_label = factor_axis(&curves->job->frame->factors[curves->x]),
 			.x_min = log_x ? low / 1.05 : low - room,
 			.x_max = log_x ? high * 1.05 : high + room,
 			.x_whole = whole,

@@ -172,8 +172,8 @@ static void draw_run(const struct seats *seats, size_t p, struct plot *plot)
 		&(struct panel){.column = p % plot->n_side_by_side,
 			.row = p / plot->n_side_by_side,
 			.title = plot->page.panels != NULL ? plot->page.panels->names[p] : NULL,
-			.x_label = "time (s)",
-			.y_label = "validator",
+			.x_label = TIME_AXIS("time"),
+			.y_label = PLAIN_AXIS("validator"),
 			.x_max = run->end_s > 0 ? run->end_s : 1,
 			.y_min = -.5,
 			.y_max = n - .5 + band});

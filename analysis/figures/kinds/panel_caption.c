@@ -90,16 +90,16 @@ static void describe_selection(
 		}
 	}
 	for (size_t i = 0; i < n; i++) {
-		char words[4 * LABEL_MAX] = "", key[LABEL_MAX];
-		key_prose(key, named[i]);
+		char words[4 * LABEL_MAX] = "";
+		const char *key = named[i]->words.prose;
 		for (size_t level = 0; level < named[i]->n_levels; level++) {
-			char name[LABEL_MAX];
+			char name[LABEL_MAX], members[LABEL_MAX];
 			double count;
 			factor_level_label(name, named[i], level);
-			if (factor_counts_nodes(named[i]) && level_number(named[i]->levels[level], &count) && count > 1 &&
-				strstr(name, key) == name) {
-				text_append(words, sizeof(words), "%s%g %s (validators%s)", level > 0 ? " or " : "", count, key,
-					name + strlen(key));
+			if (factor_counts_nodes(named[i]) && factor_level_members(members, named[i], level) &&
+				level_number(named[i]->levels[level], &count)) {
+				text_append(
+					words, sizeof(words), "%s%g %s (validators %s)", level > 0 ? " or " : "", count, key, members);
 			} else if (level == 0 && !named[i]->ascends && strstr(name, key) == NULL &&
 				!factor_counts_nodes(named[i])) {
 				text_append(words, sizeof(words), "the %s %s", key, name);
@@ -138,9 +138,9 @@ static void describe_panel(const struct own_panel *panel, const struct figures_r
 	described.selected = panel->part != NULL ? all : layout.selected;
 	layout_list_statements(&layout, &described, out, size);
 	free(all);
-	char own[CAVEATS_BYTES];
-	layout_main_caveat(&layout, true, own);
-	if (caveat[0] != '\0' && strcmp(own, caveat) == 0) {
+	struct main_caveat own;
+	layout_main_caveat(&layout, true, &own);
+	if (caveat[0] != '\0' && strcmp(own.text, caveat) == 0) {
 		text_append(out, size, "\n%s", caveat + 1); /* without its blank */
 	}
 	text_append(out, size, "%s", panel->hides_zeros ? "\nZeros are omitted on the log axis." : "");
@@ -152,36 +152,28 @@ static void describe_panel(const struct own_panel *panel, const struct figures_r
 	}
 }
 
-/* Copies the first statement of describe_panel, with the line break before it. */
-static size_t first_statement(const char *text, char out[CAPTION_MAX])
-{
-	assert(text[0] == '\n');
-	const size_t length = 1 + strcspn(text + 1, "\n");
-	snprintf(out, CAPTION_MAX, "%.*s", (int)length, text);
-	return length;
-}
-
 /* With `common`, appends the sentences that all panels share. Otherwise it appends each other sentence once, after the
- * letters of its panels. */
+ * letters of its panels. It omits those that the author's text has. */
 static void append_sentences(
-	const struct panels *panels, char texts[][CAPTION_MAX], bool common, char *out, size_t size)
+	const struct panels *panels, char texts[][CAPTION_MAX], bool common, const char *of_author, char *out, size_t size)
 {
-	char sentence[CAPTION_MAX], head[CAPTION_MAX], last[32] = "";
-	snprintf(head, sizeof(head), "%s", out);
+	char sentence[CAPTION_MAX], last[32] = "";
 	for (size_t i = 0; i < panels->n; i++) {
 		for (const char *text = texts[i]; *text != '\0';) {
 			char letters[sizeof(last)] = "";
 			size_t n = 0;
-			text += first_statement(text, sentence);
+			const size_t length = strcspn(text + 1, "\n");
+			snprintf(sentence, sizeof(sentence), "%.*s", (int)length, text + 1);
+			text += 1 + length;
 			for (size_t k = 0; k < panels->n; k++) {
-				if (strstr(texts[k], sentence) != NULL) {
+				if (statements_have(texts[k], sentence, length)) {
 					text_append(letters, sizeof(letters), "%s%c", n++ > 0 ? ", " : "", panels->list[k].letter[1]);
 				}
 			}
 			if ((n == panels->n) == common && letters[0] == panels->list[i].letter[1] &&
-				strstr(head, sentence + 1) == NULL) {
+				strstr(of_author, sentence) == NULL) {
 				text_append(
-					out, size, common || strcmp(letters, last) == 0 ? "%.0s %s" : " (%s) %s", letters, sentence + 1);
+					out, size, common || strcmp(letters, last) == 0 ? "%.0s %s" : " (%s) %s", letters, sentence);
 				memcpy(last, letters, sizeof(last));
 			}
 		}
@@ -233,29 +225,28 @@ void panels_caption(const struct panels *panels, const struct figure_job *job, c
 		text_append(out, size, " %s", study_setting(job->frame, "changes"));
 	}
 	struct marks marks = {0};
-	char caveat[CAVEATS_BYTES] = "", other[CAVEATS_BYTES];
-	size_t best = SIZE_MAX;
+	struct main_caveat caveat = {.rank = SIZE_MAX}, other;
+	bool draws_f = false;
 	for (const struct own_panel *panel = panels->list; panel < panels->list + panels->n; panel++) {
-		if (own[0] == '\0' && panel->bounds.n > 0 && strcmp(panel->stated->bound, "f") == 0 &&
-			strstr(out, BOUND_OF_F) == NULL) {
-			text_append(out, size, BOUND_OF_F);
-		}
+		draws_f |= panel->bounds.n > 0 && strcmp(panel->stated->bound, "f") == 0;
 		layout_find_marks(&panel->layout, true, &marks);
-		const size_t rank = layout_main_caveat(&panel->layout, true, other);
-		if (rank < best) {
-			best = rank;
-			memcpy(caveat, other, sizeof(caveat));
+		layout_main_caveat(&panel->layout, true, &other);
+		if (other.rank < caveat.rank) {
+			caveat = other;
 		}
 	}
+	text_append(out, size, "%s", draws_f && own[0] == '\0' ? BOUND_OF_F : "");
 	marks_describe(&marks, out, size);
-	char texts[STUDY_PANELS_MAX][CAPTION_MAX] = {""};
+	char texts[STUDY_PANELS_MAX][CAPTION_MAX] = {""}, told[CAVEATS_BYTES + sizeof(texts)] = "";
+	text_append(told, sizeof(told), "%s", caveat.statements);
 	for (size_t i = 0; i < panels->n; i++) {
-		describe_panel(&panels->list[i], job->request, own[0] != '\0', caveat, texts[i], CAPTION_MAX);
+		describe_panel(&panels->list[i], job->request, own[0] != '\0', caveat.text, texts[i], CAPTION_MAX);
+		text_append(told, sizeof(told), "%s", texts[i]);
 	}
-	append_sentences(panels, texts, true, out, size);
-	append_sentences(panels, texts, false, out, size);
+	append_sentences(panels, texts, true, own, out, size);
+	append_sentences(panels, texts, false, own, out, size);
 	text_append(out, size, "%s", panels->left_out_briefly); /* the terminal has the reasons */
 	for (size_t i = 0; i < panels->n; i++) {
-		layout_tell_further(&panels->list[i].layout, true, out);
+		layout_tell_further(&panels->list[i].layout, true, told);
 	}
 }

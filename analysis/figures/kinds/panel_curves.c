@@ -297,7 +297,7 @@ static void write_curve(const struct own_panel *panel, size_t curve_i, struct pl
 	const struct note_phrase group = note_phrase("%s %s%s%s %s", panel->letter,
 		axes[AXIS_COLOUR].names[curve->place[AXIS_COLOUR]], dashes[0] != '\0' ? ", " : "", dashes,
 		axes[AXIS_TINT].names[curve->place[AXIS_TINT]]);
-	PLOT_BLOCK(plot, y_label, group.text, panel->x_label, y_label, "low", "high", "replications", "low x", "high x",
+	PLOT_BLOCK(plot, y_label, group.text, panel->x_axis.text, y_label, "low", "high", "replications", "low x", "high x",
 		"drawn x", "size", TROUBLES_COLUMNS);
 	for (size_t i = 0; i < axes[AXIS_X].n; i++) {
 		const struct spot *spot = &curve->spots[i];

@@ -120,7 +120,11 @@ static bool read_kpis(struct own_panel *panel, const struct figure_job *job, str
 	snprintf(panel->y_label, sizeof(panel->y_label), first == last ? "%.0s%s" : "%s or %s", first->name, last->axis);
 	if (stated->than[0] != '\0') {
 		snprintf(panel->y_label, sizeof(panel->y_label), "Δ %s", first->axis);
+		text_append(panel->y_drawn, sizeof(panel->y_drawn), "Δ %s", axis_drawn(quantity_axis(first)));
+	} else if (first == last) {
+		strcpy(panel->y_drawn, first->drawn);
 	}
+	panel->y_axis = (struct axis_label){panel->y_label, first->unit, panel->y_drawn};
 	return true;
 }
 
@@ -205,23 +209,21 @@ static void describe_x(struct own_panel *panel)
 	const struct axis *x = &panel->layout.axes[AXIS_X];
 	const struct factor *first = &panel->frame.factors[x->factors[0]];
 	if (panel->x_is_kpi) {
-		text_append(panel->x_label, sizeof(panel->x_label), "%s", panel->kpis[panel->n_kpis - 1]->quantity.axis);
+		panel->x_axis = quantity_axis(&panel->kpis[panel->n_kpis - 1]->quantity);
 		panel->x_counts_attackers = strcmp(panel->stated->x, "attackers") == 0;
 		return;
 	}
 	panel->x_is_named = x->n_factors != 1 || !factor_is_number(first);
 	panel->x_counts_attackers = !panel->x_is_named && factor_counts_nodes(first);
-	if (x->n_factors == 1 && !first->renamed && strchr(first->name, '.') != NULL &&
-		cell_is_one_of(first->label, "attacks|faults")) {
-		char noun[LABEL_MAX];
-		key_prose(noun, first);
-		text_append(panel->x_label, sizeof(panel->x_label), "%s", noun);
+	if (x->n_factors == 1) {
+		const bool is_part = key_ends_with(first->key, "attacks") || key_ends_with(first->key, "faults");
+		panel->x_axis = is_part && !first->renamed ? PLAIN_AXIS(first->words.prose) : factor_axis(first);
 		return;
 	}
 	for (size_t i = 0; i < x->n_factors; i++) {
-		list_append(panel->x_label, sizeof(panel->x_label),
-			x->n_factors == 1 ? factor_axis_label(first) : panel->frame.factors[x->factors[i]].bare, i, x->n_factors);
+		list_append(panel->x_label, sizeof(panel->x_label), panel->frame.factors[x->factors[i]].bare, i, x->n_factors);
 	}
+	panel->x_axis = PLAIN_AXIS(panel->x_label);
 }
 
 static bool find_baseline(struct own_panel *panel, struct results_error *error)
@@ -424,7 +426,7 @@ static const char *read_bound(struct own_panel *panel, struct figure_range *x, s
 		implied = mark.unit[0] == '\0' ? usual_unit(panel, along_y) : "";
 		at.low = mark.at;
 		snprintf(at.unit, sizeof(at.unit), "%s", mark.unit[0] == '\0' ? implied : mark.unit);
-		at = range_on_axis(&at, along_y ? panel->y_label : panel->x_label);
+		at = range_on_axis(&at, along_y ? panel->y_axis : panel->x_axis);
 	}
 	if (isnan(at.low) || (!along_y && panel->x_is_named) ||
 		(at.low <= 0 && (along_y ? panel->axes.log_y : panel->axes.log_x))) {
@@ -475,8 +477,8 @@ static bool set_axes(struct own_panel *panel, struct results_error *error)
 		y.high = y.low < 0 ? -.06 * y.low : 1;
 	}
 	panel->axes = (struct panel){.title = panel->title,
-		.x_label = panel->x_label,
-		.y_label = panel->y_label,
+		.x_label = panel->x_axis,
+		.y_label = panel->y_axis,
 		.x_min = log_x ? x.low / 1.3 : x.low - room,
 		.x_max = log_x ? x.high * 1.3 : x.high + room,
 		.y_min = log_y ? y.low : fmin(-.06 * y.high, 1.06 * y.low), /* the axis must not hide a curve at 0 */
@@ -518,7 +520,7 @@ static void fit_page(struct panels *panels, const struct figures_request *reques
 	struct plot plot;
 	double most_pt = 0;
 	for (const struct own_panel *panel = panels->list; panel < panels->list + panels->n; panel++) {
-		page_fit_label(page, panel->y_label);
+		page_fit_label(page, panel->y_axis);
 	}
 	for (size_t i = 0; i < 2 * panels->n; i++) {
 		struct own_panel *panel = &panels->list[i % panels->n];
@@ -527,7 +529,7 @@ static void fit_page(struct panels *panels, const struct figures_request *reques
 		if (i >= panels->n) { /* the first round has chosen the right margin, which may give a label another line */
 			own.right_pt += plot_right_pt(page) - plot_right_pt(&own);
 		}
-		own.x_label = panel->x_label;
+		own.x_label = panel->x_axis.text;
 		own.panel_pt = PANEL_LOW_PT; /* labels along y then take the most room */
 		plot_measure(&plot, request, &own);
 		panel->tic_room = plot.tic_room;

@@ -36,6 +36,8 @@ struct own_panel {
 	const struct study_panel *stated;
 	const struct panel_part *part; /* NULL: the scenario states the panel */
 	char letter[4], title[PANEL_TEXT + 8], x_label[2 * LABEL_MAX], y_label[3 * LABEL_MAX];
+	char y_drawn[2 * LABEL_MAX];
+	struct axis_label x_axis, y_axis; /* these point to the texts above */
 	struct frame frame;
 	struct layout layout;
 	struct shown_kpi *kpis[3]; /* those along y, and then the one along x if there is one */

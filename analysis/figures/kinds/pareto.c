@@ -166,7 +166,7 @@ static enum figure_outcome draw_curves(struct pareto *pareto, unsigned logarithm
 		.style = "lines",
 		.cut = true,
 		.behind = draw_front,
-		.panels = {{.x_label = curves->kpis[1]->quantity.axis,
+		.panels = {{.x_label = quantity_axis(&curves->kpis[1]->quantity),
 			.x_min = log_x ? low / 1.1 : 0,
 			.x_max = high * 1.05,
 			.log_x = log_x,

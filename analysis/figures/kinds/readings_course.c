@@ -310,7 +310,7 @@ static void name_values(const struct course *course, char *out, size_t size)
 }
 
 /* Appends a sentence if the simulated time is not that of the data. Returns the label of the axis. */
-static const char *describe_time(const struct course *course, char *out, size_t size)
+static struct axis_label describe_time(const struct course *course, char *out, size_t size)
 {
 	static const struct {
 		const char *name;
@@ -329,9 +329,9 @@ static const char *describe_time(const struct course *course, char *out, size_t 
 		text_append(out, size, " One simulated second covers %g s of the data, so %.0f s are %.3g %s.", speed,
 			course->end_s, span_s / units[u].seconds, units[u].name);
 	} else {
-		return "time (s)";
+		return TIME_AXIS("time");
 	}
-	return "simulated time (s)";
+	return TIME_AXIS("simulated time");
 }
 
 /* Appends the caveats of the runs that are shown. */
@@ -398,11 +398,11 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 		course->thinned ? " The data are subsampled evenly; zoom in with --xrange to see more." : "");
 	text_append(
 		caption, sizeof(caption), "%s", course->has_gaps ? " In gaps of the data only the decision is drawn." : "");
-	const char *x_label = describe_time(course, caption, sizeof(caption));
-	char shades[CAPTION_MAX] = "";
+	const struct axis_label x_label = describe_time(course, caption, sizeof(caption));
+	char shades[CAPTION_MAX] = "", kinds[FAULT_KINDS_BYTES];
 	struct layout described = course->layout;
-	described.shades = shades;
-	fault_windows_caption(&course->faults, &course->layout, shades, sizeof(shades));
+	described.shaded_kinds = kinds;
+	fault_windows_caption(&course->faults, &course->layout, shades, sizeof(shades), kinds);
 	layout_describe(&described, caption, sizeof(caption));
 	text_append(caption, sizeof(caption), "%s", shades);
 	describe_runs(course, caption, sizeof(caption));
@@ -417,7 +417,7 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 		.n_panels = panels->n,
 		.panel_pt = panels->n > 1 ? 100 : 150,
 		.panels = panels->n > 1 ? panels : NULL,
-		.x_label = x_label,
+		.x_label = x_label.text,
 		.y_label = label,
 		.inner_x = panels->n % columns != 0,
 		.shared_y = true};
@@ -433,8 +433,8 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 		struct panel panel = {.column = p % columns,
 			.row = p / columns,
 			.title = panels->names[p],
-			.x_label = page.x_label,
-			.y_label = label,
+			.x_label = x_label,
+			.y_label = {label, course->schema->columns[course->at[TRUTH]].unit},
 			.x_max = course->end_s > 0 ? course->end_s : 1,
 			.y_min = low - room / 20,
 			.y_max = high + room / 20};

@@ -8,7 +8,7 @@
 #define GRID 101 /* false positives at which the curves are averaged: 0, 1, ... 100 % */
 
 struct roc_words {
-	const char *title, *x_label, *y_label, *absent;
+	const char *title, *x_label, *y_label, *absent; /* both axes are in per cent */
 };
 
 static const struct roc_words *words_of(const struct frame *frame)
@@ -75,8 +75,8 @@ static enum figure_outcome draw_curves(struct curves *curves, struct results_err
 		.style = "lines",
 		.panel_pt = curves->layout.axes[AXIS_PANEL].n > 1 ? 130 : 170,
 		/* A curve along the frame would be invisible. */
-		.panels = {{.x_label = words->x_label,
-			.y_label = words->y_label,
+		.panels = {{.x_label = {words->x_label, "%"},
+			.y_label = {words->y_label, "%"},
 			.x_min = -2,
 			.x_max = 108,
 			.y_min = -2,

@@ -99,7 +99,7 @@ static enum figure_outcome draw_curves(struct curves *curves, struct results_err
 		.cut = true,
 		.tics_at_points = curves_are_spaced(curves),
 		.behind = fitted,
-		.panels = {{.x_label = factor_axis_label(&curves->job->frame->factors[curves->x]),
+		.panels = {{.x_label = factor_axis(&curves->job->frame->factors[curves->x]),
 			.x_min = low / 1.1,
 			.x_max = high * 1.1,
 			.log_x = true,

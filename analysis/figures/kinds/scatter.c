@@ -116,7 +116,7 @@ static enum figure_outcome draw_panels(
 {
 	size_t n_panels = scatter->n_keys < PANELS_MAX ? scatter->n_keys : PANELS_MAX;
 	size_t columns = n_panels > 6 && n_panels != 9 ? 4 : grid_columns(n_panels);
-	struct panel panel = {.y_label = scatter->quantity.axis};
+	struct panel panel = {.y_label = quantity_axis(&scatter->quantity)};
 	size_t n_points = set_y(scatter, job->request->logarithmic, &panel);
 	char title[LABEL_MAX + 32], caption[CAPTION_MAX];
 	snprintf(title, sizeof(title),
@@ -137,11 +137,11 @@ static enum figure_outcome draw_panels(
 		.n_panels = n_panels,
 		.panel_pt = n_panels > 2 ? 90 : 130,
 		.x_label = "",
-		.y_label = panel.y_label,
+		.y_label = axis_drawn(panel.y_label),
 		.inner_x = true,
 		.shared_y = true};
 	for (size_t i = 0; i < n_panels; i++) {
-		const char *label = job_key_label(job, scatter->keys[i], true);
+		const char *label = job_key_label(job, scatter->keys[i], true).text;
 		page.x_label = text_columns(label) > text_columns(page.x_label) ? label : page.x_label;
 	}
 	const struct axis *colours = &scatter->layout.axes[AXIS_COLOUR];

@@ -214,8 +214,9 @@ static bool set_axes(struct limit_figure *figure, unsigned asked)
 		extend(&y, figure->limits.search.condition.bound * figure->kpi.scale);
 	}
 	struct panel *panel = &figure->panel;
-	panel->x_label = figure->by_throughput ? figure->throughput.axis : figure->limits.factor->label;
-	panel->y_label = figure->kpi.axis;
+	panel->x_label = figure->by_throughput ? quantity_axis(&figure->throughput)
+										   : factor_plain_axis(figure->limits.factor);
+	panel->y_label = quantity_axis(&figure->kpi);
 	panel->x_whole = !figure->by_throughput && x.high >= 2 && floor(x.high) == x.high;
 	bool linear = figure->by_throughput && !limits_are_far_apart(&figure->limits);
 	panel->log_x = set_axis(x, linear && asked == 0 ? FIGURE_LINEAR : asked, FIGURE_X, &panel->x_min, &panel->x_max);
@@ -256,27 +257,35 @@ static void write_caption(const struct limit_figure *figure, char *out, size_t s
 	}
 }
 
+/* The words for a KPI whose label does not fit into the middle of a title; NULL: it does. */
+static const char *title_words(const char *kpi)
+{
+	static const char *const words[][2] = {{"latency_p95_s", "latency (95th percentile)"},
+		{"latency_p99_s", "latency (99th percentile)"}, {"commit_p99_s", "time until n-f commit (99th percentile)"}};
+	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
+		if (strcmp(words[i][0], kpi) == 0) {
+			return words[i][1];
+		}
+	}
+	return NULL;
+}
+
 /* "highest arrival rate with mean latency below 1 s", "most attackers with completed runs". */
 static void write_title(const struct limits *limits, char *out, size_t size)
 {
 	static const char *const ends[2][2] = {{"lowest", "highest"}, {"fewest", "most"}};
 	static const char *const signs[2][2] = {{"above", "below"}, {"of at least", "of at most"}};
 	const struct condition *condition = &limits->search.condition;
-	char key[LABEL_MAX];
-	key_prose(key, limits->factor);
-	snprintf(out, size, "%s %s with ", ends[word_is_plural(key)][limits->search.largest], key);
+	const struct key_words *key = &limits->factor->words;
+	snprintf(out, size, "%s %s with ", ends[key->one[0] != '\0'][limits->search.largest], key->prose);
 	if (condition->sign[0] == '\0') {
 		text_append(out, size, "%s runs", condition->name);
 		return;
 	}
 	const struct column *column = frame_column(limits->frame, condition->name);
 	const struct quantity kpi = frame_quantity(limits->frame, column, fabs(condition->bound));
-	const char *comma = strstr(kpi.name, ", "); /* "latency, 99th percentile" */
-	if (comma != NULL) {
-		text_append(out, size, "%.*s (%s)", (int)(comma - kpi.name), kpi.name, comma + 2);
-	} else {
-		text_append(out, size, "%s", kpi.name);
-	}
+	const char *words = given_name(limits->frame->given, column->name) == NULL ? title_words(column->name) : NULL;
+	text_append(out, size, "%s", words != NULL ? words : kpi.name);
 	const bool rate = strncmp(kpi.unit, "1/", 2) == 0;
 	text_append(out, size, " %s %g%s%s", signs[condition->sign[1] == '='][condition->sign[0] == '<'],
 		condition->bound * kpi.scale, rate || kpi.unit[0] == '\0' ? "" : " ", kpi.unit + rate);
@@ -294,7 +303,7 @@ static enum figure_outcome draw_figure(struct limit_figure *figure, struct figur
 		.caption = caption,
 		.panel_pt = 140,
 		.top_pt = POINTER_PT * (double)grouping->n_parts,
-		.y_label = figure->kpi.axis,
+		.y_label = axis_drawn(quantity_axis(&figure->kpi)),
 		.legend_heading = figure->layout.axes[AXIS_COLOUR].heading};
 	for (size_t part = 0; part < grouping->n_parts; part++) {
 		name_limit(figure, part, names[part]);

@@ -331,11 +331,11 @@ static enum figure_outcome draw_curves(struct series *series, struct results_err
 	for (size_t k = 0; k < series->n_kpis; k++) {
 		end_s = fmax(end_s, curves->reach[k].end);
 	}
-	char shades[CAPTION_MAX] = "";
-	fault_windows_caption(&series->windows, &curves->layout, shades, sizeof(shades));
-	curves->layout.shades = shades;
+	char shades[CAPTION_MAX] = "", kinds[FAULT_KINDS_BYTES];
+	fault_windows_caption(&series->windows, &curves->layout, shades, sizeof(shades), kinds);
+	curves->layout.shaded_kinds = kinds;
 	curves_caption(curves, "Curves are means over up to", NULL);
-	curves->layout.shades = NULL;
+	curves->layout.shaded_kinds = NULL;
 	curves_caption_add(curves, "%s", shades);
 	if (series->longest_s > 0) {
 		struct quantity length = quantity_describe(&(struct column){.name = "length", .unit = "s"}, series->longest_s);
@@ -374,7 +374,7 @@ static enum figure_outcome draw_curves(struct series *series, struct results_err
 		.more = {{LEGEND_SHADE, 0, fault_windows_name(&series->windows, &curves->layout, shaded)}},
 		.behind = draw_marks};
 	for (size_t k = 0; k < series->n_kpis; k++) {
-		drawing.panels[k] = (struct panel){.x_label = "time (s)", .x_max = end_s * 1.02};
+		drawing.panels[k] = (struct panel){.x_label = TIME_AXIS("time"), .x_max = end_s * 1.02};
 		set_y(series, k, false, &drawing.panels[k]);
 		if (series->common != NULL) {
 			drawing.panels[k].y_max = 1.06 *
@@ -546,7 +546,8 @@ static enum figure_outcome draw_training(struct series *series, struct results_e
 		.panel_pt = series->n_kpis == 1 ? 120 : 100,
 		.behind = cross_diverged};
 	for (size_t k = 0; k < series->n_kpis; k++) {
-		drawing.panels[k] = (struct panel){.x_label = "round", .x_max = fmax(curves->reach[k].end, 1) * 1.02};
+		drawing.panels[k] = (struct panel){
+			.x_label = PLAIN_AXIS("round"), .x_max = fmax(curves->reach[k].end, 1) * 1.02};
 		set_y(series, k, true, &drawing.panels[k]);
 	}
 	return curves_draw(curves, &drawing, series, error);

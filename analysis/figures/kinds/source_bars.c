@@ -199,7 +199,7 @@ static enum figure_outcome draw_page(const struct sources *sources, struct figur
 		return FIGURE_FAILED;
 	}
 	plot_panel(&plot,
-		&(struct panel){.x_label = label,
+		&(struct panel){.x_label = {label, unit},
 			.x_max = largest > 0 ? 1.19 * largest : 1,
 			.y_min = -.6,
 			.y_max = (double)sources->n_bars - .4});

@@ -42,7 +42,7 @@ struct drawing {
 	const struct space_time *figure;
 	struct plot plot;
 	double scale; /* from seconds to the unit of the axis */
-	const char *unit;
+	struct axis_label label;
 	double stub_s; /* length of a message that is lost at its sender */
 	bool arrows[SPACE_TIME_PHASES_MAX], lost, lie, marks[SPACE_TIME_MARKS];
 	struct placed *places; /* of words */
@@ -75,7 +75,7 @@ static void choose_unit(struct drawing *drawing)
 {
 	double range = drawing->figure->until_s - drawing->figure->from_s;
 	drawing->scale = range < 2e-3 ? 1e6 : range < 10 ? 1e3 : 1;
-	drawing->unit = range < 2e-3 ? "time (µs)" : range < 10 ? "time (ms)" : "time (s)";
+	drawing->label = range < 2e-3 ? UNIT_AXIS("time", "µs") : range < 10 ? UNIT_AXIS("time", "ms") : TIME_AXIS("time");
 }
 
 /* The position of a time on the axis, in seconds. */
@@ -601,7 +601,7 @@ bool space_time_draw(const struct figures_request *request, const char *name, co
 	}
 	assert(fabs(drawing.plot.panel_width - panel_width) < 1e-9);
 	struct panel panel = {
-		.x_label = drawing.unit,
+		.x_label = drawing.label,
 		.x_min = figure->from_s * drawing.scale,
 		.x_max = on_axis(&drawing, figure->until_s) * drawing.scale,
 		.y_min = -EDGE,

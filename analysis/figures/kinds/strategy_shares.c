@@ -162,9 +162,9 @@ static enum figure_outcome draw_curves(struct shares *shares, struct results_err
 		.n_rows = shares->n_strategies + 1,
 		.panel_pt = 76};
 	for (size_t row = 0; row < drawing.n_rows; row++) {
-		drawing.panels[row] = (struct panel){.x_label = "time (s)", .x_max = shares->end_s * 1.02};
+		drawing.panels[row] = (struct panel){.x_label = TIME_AXIS("time"), .x_max = shares->end_s * 1.02};
 		if (row < shares->n_strategies) {
-			drawing.panels[row].y_label = shares->names[row];
+			drawing.panels[row].y_label = (struct axis_label){shares->names[row], "%"};
 			drawing.panels[row].y_max = 104;
 			drawing.panels[row].y_whole = true;
 		} else {

@@ -202,8 +202,8 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
 	const struct curves_drawing drawing = {.title = waiting->quantity.name,
 		.more = {{LEGEND_TEXT, 0, name_absent(curves, words, absent)}},
 		.style = "lines",
-		.panels = {{.x_label = waiting->quantity.axis,
-			.y_label = y_label,
+		.panels = {{.x_label = quantity_axis(&waiting->quantity),
+			.y_label = {y_label, "%"},
 			.x_max = fmax(end * waiting->quantity.scale, 1e-9) * 1.02,
 			.y_max = 104}}};
 	return curves_draw(curves, &drawing, NULL, error);

@@ -300,9 +300,9 @@ static void draw_nodes(const void *of, size_t p, struct plot *plot, const struct
 	struct sample *samples = memcpy(memory_zeroed(n, sizeof(*samples)), run->samples, n * sizeof(*samples));
 	sort_stable(samples, n, sizeof(*samples), by_node);
 	for (size_t c = 0; c < trust->n_shown; c++) {
-		const size_t block = PLOT_BLOCK(plot, panel->y_label,
-						 PHRASE("%s %s", axes[AXIS_PANEL].names[p], axes[AXIS_COLOUR].names[c]), panel->x_label,
-						 panel->y_label, "node", "removed", "single"),
+		const size_t block = PLOT_BLOCK(plot, panel->y_label.text,
+						 PHRASE("%s %s", axes[AXIS_PANEL].names[p], axes[AXIS_COLOUR].names[c]), panel->x_label.text,
+						 panel->y_label.text, "node", "removed", "single"),
 					 style = plot_style(axes[AXIS_COLOUR].styles[c]);
 		const size_t n_nodes = write_nodes(samples, n, trust->shown[c], plot->data);
 		fprintf(plot->script,
@@ -369,8 +369,8 @@ static enum figure_outcome draw_panels(struct trust *trust, struct results_error
 		.cut = true,
 		.more = {{LEGEND_STROKE, PLOT_BOUND, "threshold of the scorer"},
 			{LEGEND_POINT, STYLE_REMOVED, trust->by_node && trust->has_removals ? "removed" : NULL}},
-		.panels = {{.x_label = trust->has_rounds ? rounds : "time (s)",
-			.y_label = trust->by_node ? "score" : "mean score",
+		.panels = {{.x_label = trust->has_rounds ? PLAIN_AXIS(rounds) : TIME_AXIS("time"),
+			.y_label = PLAIN_AXIS(trust->by_node ? "score" : "mean score"),
 			.x_max = end > 0 ? end * 1.04 : 1,
 			.y_min = -.03,
 			.y_max = 1.03,

@@ -47,8 +47,8 @@ static enum figure_outcome draw_curves(struct curves *curves, double until_s, st
 	const struct curves_drawing drawing = {.title = "reputation over time",
 		.style = "lines",
 		.panel_pt = curves->layout.axes[AXIS_PANEL].n > 1 ? 130 : 170,
-		.panels = {{.x_label = "time (s)",
-			.y_label = "mean reputation",
+		.panels = {{.x_label = TIME_AXIS("time"),
+			.y_label = PLAIN_AXIS("mean reputation"),
 			.x_max = until_s * 1.02,
 			.y_min = floor(curves->reach[0].low / 100) * 100,
 			.y_max = floor(curves->reach[0].high / 100 + 1) * 100}}};

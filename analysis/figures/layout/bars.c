@@ -79,8 +79,8 @@ static void name_row(const struct bars *bars, size_t row, char out[512])
 		text_append(name, sizeof(name), "%s%s%s%s", colours->heading, colour,
 			*colour != '\0' && *tint != '\0' ? ", " : "", tint);
 	} else if (axes[AXIS_X].n_factors > 0) {
-		text_append(
-			name, sizeof(name), "%s: %s", layout_x_label(bars->layout), axes[AXIS_X].names[row / rows_of_group(bars)]);
+		text_append(name, sizeof(name), "%s: %s", layout_x_label(bars->layout).text,
+			axes[AXIS_X].names[row / rows_of_group(bars)]);
 	}
 	text_clean(out, 512, name, JOINED_CHARACTERS);
 }
@@ -295,7 +295,7 @@ static void begin_standing(struct plot *plot, const struct bars *bars, struct pa
 	const double above_pt = numbers_touch(bars, plot) ? number_pt(bars) : NOTE_HEIGHT_PT;
 	panel->y_above = step_pt(bars, plot) >= NOTE_HEIGHT_PT;
 	const double room = panel->y_above ? 1 / fmax(.5, 1 - (above_pt + 5) / plot->page.panel_pt) : 1.06;
-	panel->y_label = bars->kpi->quantity.axis;
+	panel->y_label = quantity_axis(&bars->kpi->quantity);
 	panel->y_min = bars->least * 1.06;
 	const double top = bars->largest > 0 ? bars->largest * room : -panel->y_min * (room - 1);
 	panel->y_max = top > 0 ? top : 1;
@@ -308,7 +308,7 @@ static void begin_lying(struct plot *plot, const struct bars *bars, struct panel
 {
 	const size_t n_of_group = rows_of_group(bars), n_rows = bars->layout->axes[AXIS_X].n * n_of_group;
 	const double room = 1 / fmax(.5, 1 - (number_pt(bars) + 4) / plot->panel_width);
-	panel->x_label = bars->kpi->quantity.axis;
+	panel->x_label = quantity_axis(&bars->kpi->quantity);
 	panel->x_min = bars->least * 1.06;
 	panel->x_max = bars->largest > panel->x_min ? panel->x_min + (bars->largest - panel->x_min) * room : 1;
 	panel->y_min = .4 - (double)n_rows;

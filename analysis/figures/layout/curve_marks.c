@@ -231,8 +231,8 @@ void curves_draw_panel(const struct curves *curves, const struct curves_drawing 
 	}
 	size_t first = plot->n_blocks;
 	for (size_t c = 0; c < colours->n; c++) {
-		PLOT_BLOCK(plot, panel->y_label, PHRASE("%s %s", axes[AXIS_PANEL].names[all->panel], colours->names[c]),
-			panel->x_label, panel->y_label, "low", "high", "replications", "size", TROUBLES_COLUMNS);
+		PLOT_BLOCK(plot, panel->y_label.text, PHRASE("%s %s", axes[AXIS_PANEL].names[all->panel], colours->names[c]),
+			panel->x_label.text, panel->y_label.text, "low", "high", "replications", "size", TROUBLES_COLUMNS);
 		spread[c] = write_points(curves, &all[c], panel, plot->data);
 	}
 	for (size_t c = 0; c < colours->n; c++) {

@@ -469,7 +469,7 @@ void curves_caption(struct curves *curves, const char *start, const char *interv
 void curves_along_y(const struct curves *curves, size_t row, const struct quantity *quantity, struct panel *panel)
 {
 	const struct reach *reach = &curves->reach[row];
-	panel->y_label = quantity->axis;
+	panel->y_label = quantity_axis(quantity);
 	panel->y_min = panel->log_y ? reach->positive : fmin(0, reach->low) * 1.06;
 	panel->y_max = reach->high > 0 ? reach->high * 1.06 : 1;
 	panel->y_whole = quantity->share;
@@ -659,7 +659,7 @@ enum figure_outcome curves_draw(
 			: panels->n > columns         ? 100
 										  : 130,
 		.panels = panels->n > 1 ? panels : NULL,
-		.x_label = drawing->panels[0].x_label,
+		.x_label = drawing->panels[0].x_label.text,
 		.top_pt = drawing->top_pt,
 		.inner_x = panels->n % columns != 0,
 		.shared_y = !own_y};

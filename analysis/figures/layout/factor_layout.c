@@ -83,9 +83,7 @@ void layout_init(
 		}
 	}
 	for (size_t i = 0; i < n_inert; i++) {
-		char word[LABEL_MAX];
-		key_prose(word, &frame->factors[inert[i]]);
-		list_append(layout->inert, sizeof(layout->inert), word, i, n_inert);
+		list_append(layout->inert, sizeof(layout->inert), frame->factors[inert[i]].words.prose, i, n_inert);
 	}
 	for (size_t a = 0; a < frame->n_factors; a++) {
 		size_t together[FACTORS_MAX] = {a}, n = 1;
@@ -103,9 +101,7 @@ void layout_init(
 		}
 		text_append(layout->aliased, sizeof(layout->aliased), "%s", n > 1 && layout->aliased[0] != '\0' ? "; " : "");
 		for (size_t i = 0; n > 1 && i < n; i++) {
-			char word[LABEL_MAX];
-			key_prose(word, &frame->factors[together[i]]);
-			list_append(layout->aliased, sizeof(layout->aliased), word, i, n);
+			list_append(layout->aliased, sizeof(layout->aliased), frame->factors[together[i]].words.prose, i, n);
 		}
 	}
 }
@@ -371,8 +367,8 @@ void layout_fix(struct layout *layout, size_t f, size_t level)
 	for (size_t row = 0; row < layout->frame->n_rows; row++) {
 		layout->selected[row] &= factor->of_row[row] == level;
 	}
-	char key[LABEL_MAX], name[LABEL_MAX];
-	key_prose(key, factor);
+	const char *key = factor->words.prose;
+	char name[LABEL_MAX];
 	factor_level_label(name, factor, level);
 	const bool is_reworded = strcmp(factor->levels[level], "none") == 0 && strcmp(name, "none") != 0;
 	const bool needs_key = !factor_is_number(factor) && !factor_counts_nodes(factor) && !is_reworded &&
@@ -476,14 +472,17 @@ size_t layout_x_colour(const struct layout *layout, size_t i)
 	return number ? layout->axes[AXIS_COLOUR].styles[0] : x->styles[i];
 }
 
-const char *layout_x_label(const struct layout *layout)
+struct axis_label layout_x_label(const struct layout *layout)
 {
 	const struct axis *x = &layout->axes[AXIS_X];
 	if (x->n_factors == 0) {
-		return NULL;
+		return PLAIN_AXIS(NULL);
 	}
 	const struct factor *factor = &layout->frame->factors[x->factors[0]];
-	return x->n_factors == 1 ? factor_heading(factor) : factor->label;
+	if (x->n_factors > 1) {
+		return factor_plain_axis(factor);
+	}
+	return factor->mixed ? PLAIN_AXIS(factor->bare) : factor_axis(factor);
 }
 
 bool factor_counts_nodes(const struct factor *factor)

@@ -63,11 +63,11 @@ struct layout {
 	bool fixes_names;                 /* set it, or `shown_only` of the frame: only inert keys are averaged */
 	bool has_log_x;                   /* set it: the x axis cannot show 0 */
 	bool has_own_caption;             /* set it: the caveats follow an author's text, and are for a paper's readers */
-	const char *shades;               /* set it: the caption's sentence about shaded faults, or NULL */
-	char inert[256];                  /* labels of inert keys, "a, b and c" */
-	char aliased[256];                /* "faults and validators" */
-	char fixed[FIXED_BYTES];          /* "64 validators and 5 attackers" */
-	const double *sets[SETS_MAX];     /* of layout_init */
+	const char *shaded_kinds;     /* set it: "crash|pause" if the caption gives the times of these faults; or NULL */
+	char inert[256];              /* labels of inert keys, "a, b and c" */
+	char aliased[256];            /* "faults and validators" */
+	char fixed[FIXED_BYTES];      /* "64 validators and 5 attackers" */
+	const double *sets[SETS_MAX]; /* of layout_init */
 	size_t n_sets;
 };
 
@@ -91,11 +91,8 @@ void layout_free(struct layout *layout);
 /* The colour of the i-th group along x if no key determines colours: different ones for names, the same for numbers. */
 size_t layout_x_colour(const struct layout *layout, size_t i);
 
-/* The label of the x axis; NULL: no key is on it. */
-const char *layout_x_label(const struct layout *layout);
-
-/* The label of a key for a sentence, without the unit in brackets. */
-void key_prose(char out[LABEL_MAX], const struct factor *factor);
+/* The label of the x axis. Its text is NULL if no key is on that axis. */
+struct axis_label layout_x_label(const struct layout *layout);
 
 /* Is the key the number or the list of the nodes of an attack or a fault? */
 bool factor_counts_nodes(const struct factor *factor);
@@ -132,10 +129,18 @@ struct marks {
 /* Adds the marks of the layout's points to `marks`. */
 void layout_find_marks(const struct layout *layout, bool intervals, struct marks *marks);
 void marks_describe(const struct marks *marks, char *out, size_t size);
-/* Writes the gravest caveat of the shown KPIs, with a blank before it, and returns its rank (pivot_main_caveat). */
-size_t layout_main_caveat(const struct layout *layout, bool intervals, char out[CAVEATS_BYTES]);
-/* Gives the frame the caveats that the caption lacks. */
-void layout_tell_further(const struct layout *layout, bool intervals, const char *caption);
+/* Does such a list have the statement of n bytes? */
+bool statements_have(const char *list, const char *statement, size_t n);
+
+/* The gravest caveat of the shown KPIs. */
+struct main_caveat {
+	size_t rank;                    /* of pivot_main_caveat */
+	char text[CAVEATS_BYTES];       /* with a blank before it; "": there is none */
+	char statements[CAVEATS_BYTES]; /* its sentences without the KPI's name, each after a line break */
+};
+void layout_main_caveat(const struct layout *layout, bool intervals, struct main_caveat *caveat);
+/* Gives the frame the caveats that the caption lacks. `told` lists the caption's statements, each after a line break. */
+void layout_tell_further(const struct layout *layout, bool intervals, const char *told);
 /* Does the KPI itself show all troubled runs, so that a paper's figure needs no marks for them? */
 bool layout_shows_troubles(const struct layout *layout);
 /* The kinds of their intervals: "Student's t; Wilson". */
@@ -147,6 +152,8 @@ void layout_lines(struct layout *layout, int by, size_t max_panels);
 
 /* "SUBJECT for each protocol and attack". The title omits keys that a heading or the names of their values state. */
 void layout_title(const struct layout *layout, const char *subject, char *out, size_t size);
+/* Does that title name this key of an axis? */
+bool title_names_key(const struct factor *factor);
 /* Sets `heading`, for layout_finish. */
 void axis_set_heading(struct axis *axis, const struct frame *frame);
 

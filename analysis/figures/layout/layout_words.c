@@ -3,13 +3,11 @@
 
 #include "base/note_list.h"
 #include "base/memory.h"
-#include "base/marker_words.h"
 #include "figures/point_estimate.h"
 #include "runs/attacker_counts.h"
 #include "runs/late_parts.h"
 #include "runs/study_keys.h"
 #include "tables/headings.h"
-#include "figures/time_limits.h"
 #include "results/stored_defaults.h"
 
 #include <math.h>
@@ -18,23 +16,6 @@
 #include <string.h>
 
 #define PARTS_NAMED 2 /* attacks in a caption, and as many faults */
-
-void key_prose(char out[LABEL_MAX], const struct factor *factor)
-{
-	snprintf(out, LABEL_MAX, "%s", factor->label);
-	char *bracket = strstr(out, " (");
-	if (bracket != NULL) {
-		*bracket = '\0';
-	}
-	if (factor->renamed) {
-		return;
-	}
-	if (strcmp(out, MARKER_ATTACK_FROM) == 0) {
-		strcpy(out, "start of the attack");
-	} else if (strchr(factor->name, '.') != NULL && (strcmp(out, "attacks") == 0 || strcmp(out, "faults") == 0)) {
-		out[strlen(out) - 1] = '\0'; /* one element of the list */
-	}
-}
 
 const char *rate_words(double per_s, char out[LABEL_MAX])
 {
@@ -148,7 +129,7 @@ static void describe_nodes(const struct frame *frame, const struct part_rows *pa
 		const bool is_fraction = strcmp(amounts[i], "fraction") == 0;
 		if (value[0] != '\0' && !(is_fraction && describe_actual_share(frame, part, out, size))) {
 			snprintf(key, sizeof(key), "%s.%s", part->name, amounts[i]);
-			level_label(words, key, "", value);
+			level_label(words, key, "", "", value);
 			text_append(out, size, " with %s", words);
 		}
 	}
@@ -162,7 +143,7 @@ static void describe_nodes(const struct frame *frame, const struct part_rows *pa
 		text_append(out, size, " %s the leader", part->name[0] == 'a' ? "by" : "at");
 	} else if (nodes[0] != '\0') {
 		/* This key gives "nodes 0–2", since "attackers 0–2" would read as a count. */
-		if (!level_nodes_words(words, "faults.nodes", nodes)) {
+		if (!level_nodes_words(words, "faults.nodes", "", nodes)) {
 			snprintf(words, sizeof(words), "nodes %s", nodes);
 		}
 		text_append(out, size, part->name[0] == 'a' ? " by %s" : " at %s", words);
@@ -189,7 +170,8 @@ static void describe_part(const struct layout *layout, const struct part_rows *p
 	const char *until = part->has_lasted ? "" : shared_setting(layout->frame, part, "until");
 	const bool never_ends = part->has_lasted ? !part->has_ended
 											 : until[0] == '\0' && !has_swept_end(layout->frame, part);
-	const bool is_shaded = kind[0] != '\0' && layout->shades != NULL && strstr(layout->shades, kind) != NULL;
+	const bool is_shaded = kind[0] != '\0' && layout->shaded_kinds != NULL &&
+		cell_is_one_of(kind, layout->shaded_kinds);
 	char name[LABEL_MAX], details[4 * LABEL_MAX] = "";
 	describe_nodes(layout->frame, part, details, sizeof(details));
 	if (!is_shaded && from[0] != '\0') {
@@ -235,11 +217,11 @@ static void describe_keys(const struct layout *layout, char gap, char *out, size
 		describe_parts(layout, "attack", &has_common_part, gap, out, size);
 		describe_parts(layout, "fault", &has_common_part, gap, out, size);
 	}
-	char averaged[256] = "", word[LABEL_MAX];
+	char averaged[256] = "";
 	for (size_t f = 0, i = 0; f < layout->frame->n_factors; f++) {
 		if (layout->unassigned[f]) {
-			key_prose(word, &layout->frame->factors[f]);
-			list_append(averaged, sizeof(averaged), word, i++, layout_n_unassigned(layout));
+			list_append(
+				averaged, sizeof(averaged), layout->frame->factors[f].words.prose, i++, layout_n_unassigned(layout));
 		}
 	}
 	const char *const sentences[][2] = {
@@ -295,6 +277,11 @@ void axis_set_heading(struct axis *axis, const struct frame *frame)
 	}
 }
 
+bool title_names_key(const struct factor *factor)
+{
+	return is_noun(factor) && values_omit_key(factor);
+}
+
 void layout_title(const struct layout *layout, const char *subject, char *out, size_t size)
 {
 	static const enum axis_id order[] = {AXIS_PANEL, AXIS_COLOUR, AXIS_X, AXIS_TINT};
@@ -304,14 +291,14 @@ void layout_title(const struct layout *layout, const char *subject, char *out, s
 		const struct axis *axis = &layout->axes[order[a]];
 		for (size_t k = 0; k < axis->n_factors; k++) {
 			named[n] = &layout->frame->factors[axis->factors[k]];
-			n += is_noun(named[n]) && values_omit_key(named[n]);
+			n += title_names_key(named[n]);
 		}
 	}
 	snprintf(out, size, "%s%s", subject, n > 0 ? " for each " : "");
 	for (size_t i = 0; i < n; i++) {
-		char word[LABEL_MAX], noun[LABEL_MAX + 8];
-		key_prose(word, named[i]);
-		snprintf(noun, sizeof(noun), "%s%s", word_is_plural(word) ? "set of " : "", word);
+		const struct key_words *words = &named[i]->words;
+		char noun[LABEL_MAX + 8];
+		snprintf(noun, sizeof(noun), "%s%s", words->one[0] != '\0' ? "set of " : "", words->prose);
 		list_append(out, size, noun, i, n);
 	}
 }
@@ -337,10 +324,30 @@ const char *replications_text(struct replications all, char out[64])
 	return out;
 }
 
-static void append_once(const char *sentences, char gap, char *out, size_t size)
+bool statements_have(const char *list, const char *statement, size_t n)
 {
-	if (strstr(out, sentences) == NULL) {
-		text_append(out, size, "%c%s", gap, sentences);
+	for (const char *gap = strchr(list, '\n'); gap != NULL; gap = strchr(gap + 1, '\n')) {
+		if (strcspn(gap + 1, "\n") == n && strncmp(gap + 1, statement, n) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void list_once(const char *statement, char *list, size_t size)
+{
+	if (statement[0] != '\0' && !statements_have(list, statement, strlen(statement))) {
+		text_append(list, size, "\n%s", statement);
+	}
+}
+
+/* Appends a list of statements as running text. */
+static void append_statements(const char *list, char *out, size_t size)
+{
+	char *end = out + strlen(out);
+	text_append(out, size, "%s", list);
+	while ((end = strchr(end, '\n')) != NULL) {
+		*end = ' ';
 	}
 }
 
@@ -391,51 +398,53 @@ static void add_further(char *further, const char *name, const char *sentences)
 	}
 }
 
-/* Does the caption have each of the caveats? It gives no advice, so they are compared without theirs. */
-static bool caption_has(const char *caption, const struct pivot *pivot, unsigned parts)
+/* Has the caption, or its author, told each of the caveats? A caption gives no advice, so they are compared without theirs. */
+static bool caption_has(const struct layout *layout, const char *told, const struct pivot *pivot, unsigned parts)
 {
+	const char *of_author = layout->has_own_caption ? study_setting(layout->frame, "caption") : "";
 	char lines[CAVEATS_BYTES] = "", *rest;
 	const unsigned without_advice = (parts & CAVEATS_OF_VALUES) != 0 ? CAVEATS_IN_PRINT : 0;
 	pivot_caveats(pivot, parts | without_advice | CAVEATS_ON_LINES, lines, sizeof(lines));
 	for (const char *line = strtok_r(lines, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
-		if (strstr(caption, line) == NULL) {
+		if (!statements_have(told, line, strlen(line)) && strstr(of_author, line) == NULL) {
 			return false;
 		}
 	}
 	return true;
 }
 
-static void tell_further(const struct pivot *pivot, unsigned parts, const char *name, const char *caption)
+static void tell_further(
+	const struct layout *layout, const struct pivot *pivot, unsigned parts, const char *name, const char *told)
 {
 	char *further = pivot->request.frame->further, sentences[CAVEATS_BYTES] = "";
 	parts |= CAVEATS_BRIEF | CAVEATS_IN_FIGURE;
-	if (further != NULL && !caption_has(caption, pivot, parts)) {
+	if (further != NULL && !caption_has(layout, told, pivot, parts)) {
 		pivot_caveats(pivot, parts, sentences, sizeof(sentences));
 		add_further(further, name, sentences);
 	}
 }
 
-void layout_tell_further(const struct layout *layout, bool intervals, const char *caption)
+void layout_tell_further(const struct layout *layout, bool intervals, const char *told)
 {
-	tell_further(&layout->shown[0]->pivot, CAVEATS_OF_RUNS, "", caption);
+	tell_further(layout, &layout->shown[0]->pivot, CAVEATS_OF_RUNS, "", told);
 	for (size_t k = 0; k < layout->n_shown; k++) {
-		tell_further(&layout->shown[k]->pivot, CAVEATS_OF_VALUES | (intervals ? CAVEATS_OF_INTERVALS : 0),
-			layout->shown[k]->quantity.name, caption);
+		tell_further(layout, &layout->shown[k]->pivot, CAVEATS_OF_VALUES | (intervals ? CAVEATS_OF_INTERVALS : 0),
+			layout->shown[k]->quantity.name, told);
 	}
 }
 
-/* Appends the facts that no caption may lack: rounded shares of attackers, parts that never began, and inexact worst cases. */
-static void describe_facts(const struct layout *layout, char gap, char *out, size_t size)
+/* Lists the facts that no caption may lack: rounded shares of attackers, parts that never began, and inexact worst cases. */
+static void list_facts(const struct layout *layout, char *out, size_t size)
 {
 	char lines[CAVEATS_BYTES], *rest;
 	frame_rounded_shares(layout->frame, layout->selected, lines, sizeof(lines));
-	append_once(lines, gap, out, size);
+	list_once(lines, out, size);
 	for (size_t k = 0; k < layout->n_shown; k++) {
 		const unsigned parts = CAVEATS_OF_WORST | (k == 0 ? CAVEATS_OF_PARTS : 0);
 		lines[0] = '\0';
 		pivot_caveats(&layout->shown[k]->pivot, parts | CAVEATS_IN_FIGURE | CAVEATS_ON_LINES, lines, sizeof(lines));
 		for (const char *line = strtok_r(lines, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
-			append_once(line, gap, out, size);
+			list_once(line, out, size);
 		}
 	}
 }
@@ -443,41 +452,49 @@ static void describe_facts(const struct layout *layout, char gap, char *out, siz
 void layout_list_statements(const struct layout *layout, const struct layout *described, char *out, size_t size)
 {
 	describe_keys(described, '\n', out, size);
-	describe_facts(layout, '\n', out, size);
+	list_facts(layout, out, size);
 }
 
-size_t layout_main_caveat(const struct layout *layout, bool intervals, char out[CAVEATS_BYTES])
+void layout_main_caveat(const struct layout *layout, bool intervals, struct main_caveat *caveat)
 {
-	size_t best = SIZE_MAX, n_alike = 0;
-	char sentence[CAVEATS_BYTES], gravest[CAVEATS_BYTES] = "";
+	const unsigned parts = CAVEATS_ON_LINES | (intervals ? CAVEATS_OF_INTERVALS : 0);
+	size_t n_alike = 0;
+	char sentences[CAVEATS_BYTES], gravest[CAVEATS_BYTES] = "";
 	const char *name = "";
+	*caveat = (struct main_caveat){.rank = SIZE_MAX};
 	for (size_t k = 0; k < layout->n_shown; k++) {
-		const size_t rank = pivot_main_caveat(&layout->shown[k]->pivot, intervals ? CAVEATS_OF_INTERVALS : 0, sentence);
-		if (rank < best) {
-			best = rank;
+		const size_t rank = pivot_main_caveat(&layout->shown[k]->pivot, parts, sentences);
+		if (rank < caveat->rank) {
+			caveat->rank = rank;
 			n_alike = 0;
 			name = layout->shown[k]->quantity.name;
-			memcpy(gravest, sentence, sizeof(gravest));
+			memcpy(gravest, sentences, sizeof(gravest));
 		}
-		n_alike += strcmp(gravest, sentence) == 0;
+		n_alike += strcmp(gravest, sentences) == 0;
 	}
-	out[0] = '\0';
-	if (best != SIZE_MAX) {
-		text_append(out, CAVEATS_BYTES, n_alike < layout->n_shown ? " For %s: %s" : " %.0s%s", name, gravest);
+	if (caveat->rank == SIZE_MAX) {
+		return;
 	}
-	return best;
+	text_append(caveat->statements, CAVEATS_BYTES, "\n%s", gravest);
+	if (n_alike < layout->n_shown) {
+		text_append(caveat->text, CAVEATS_BYTES, " For %s:", name);
+	}
+	append_statements(caveat->statements, caveat->text, CAVEATS_BYTES);
 }
 
 void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size)
 {
 	struct marks marks = {0};
-	char caveat[CAVEATS_BYTES];
-	describe_facts(layout, ' ', out, size);
+	struct main_caveat caveat;
+	char told[2 * CAVEATS_BYTES] = "";
+	list_facts(layout, told, sizeof(told));
+	append_statements(told, out, size);
 	layout_find_marks(layout, intervals, &marks);
 	marks_describe(&marks, out, size);
-	layout_main_caveat(layout, intervals, caveat);
-	text_append(out, size, "%s", caveat);
-	layout_tell_further(layout, intervals, out);
+	layout_main_caveat(layout, intervals, &caveat);
+	text_append(out, size, "%s", caveat.text);
+	text_append(told, sizeof(told), "%s", caveat.statements);
+	layout_tell_further(layout, intervals, told);
 }
 
 const char *layout_interval_words(const struct layout *layout, char out[64])

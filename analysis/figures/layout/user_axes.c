@@ -2,7 +2,6 @@
 
 #include "base/note_list.h"
 #include "runs/stated_units.h"
-#include "tables/headings.h"
 
 #include <math.h>
 #include <string.h>
@@ -14,14 +13,10 @@ bool range_is_given(const struct figure_range *range)
 	return range->low < range->high;
 }
 
-/* The unit in the brackets at the end of a label; "": none. */
-static const char *unit_of(const char *label, char out[24])
+/* Copies the label's unit; "": none. */
+static const char *unit_of(struct axis_label label, char out[24])
 {
-	const char *bracket = label == NULL ? NULL : strrchr(label, '(');
-	out[0] = '\0';
-	if (bracket != NULL) {
-		snprintf(out, 24, "%.*s", (int)strcspn(bracket + 1, ")"), bracket + 1);
-	}
+	snprintf(out, 24, "%s", label.unit != NULL ? label.unit : "");
 	return out;
 }
 
@@ -37,7 +32,7 @@ static struct figure_range in_unit(const struct figure_range *range, const char 
 	return (struct figure_range){range->low * size, range->high * size};
 }
 
-struct figure_range range_on_axis(const struct figure_range *range, const char *label)
+struct figure_range range_on_axis(const struct figure_range *range, struct axis_label label)
 {
 	char unit[24];
 	return in_unit(range, unit_of(label, unit));
@@ -71,19 +66,18 @@ void user_axes_set_ranges(struct plot *plot, struct panel *panel)
 	plot->wrong_x_range |= !set_range(in_unit(&request->x_range, unit_of(panel->x_label, plot->x_unit)),
 		plot->page.x == NULL, panel->log_x, &panel->x_min, &panel->x_max);
 	plot->wrong_y_range |= !set_range(in_unit(&request->y_range, unit_of(panel->y_label, plot->y_unit)),
-		panel->y_label != NULL, panel->log_y, &panel->y_min, &panel->y_max);
+		panel->y_label.text != NULL, panel->log_y, &panel->y_min, &panel->y_max);
 }
 
 static const struct long_time {
-	const char *unit, *label, *simulated_label;
+	const char *unit;
 	double seconds, least; /* an axis of at least so many units has this one */
-} long_times[] = {
-	{"days", "time (days)", "simulated time (days)", 86400, 3}, {"h", "time (h)", "simulated time (h)", 3600, 5}};
+} long_times[] = {{"days", 86400, 3}, {"h", 3600, 5}};
 
-const char *user_axes_choose_time_unit(const struct plot *plot, struct panel *panel)
+struct axis_label user_axes_choose_time_unit(const struct plot *plot, struct panel *panel, char text[LABEL_MAX])
 {
 	const struct figures_request *request = plot->request;
-	const bool is_time = panel->x_label != NULL && cell_is_one_of(panel->x_label, "time (s)|simulated time (s)");
+	const bool is_time = panel->x_label.time != NULL;
 	const bool has_bare_numbers = (range_is_given(&request->x_range) && request->x_range.unit[0] == '\0') ||
 		(request->mark.axis == 'x' && request->mark.unit[0] == '\0');
 	for (size_t i = 0; is_time && !has_bare_numbers && !panel->log_x && plot->page.x == NULL && i < 2; i++) {
@@ -92,7 +86,8 @@ const char *user_axes_choose_time_unit(const struct plot *plot, struct panel *pa
 		const bool is_long = panel->x_max - panel->x_min >= time->least * time->seconds;
 		if (stated.fit == UNIT_FITS ? fabs(stated.scale - 1) < PLOT_EPSILON : is_long) {
 			panel->x_tic_s = time->seconds;
-			return panel->x_label[0] == 't' ? time->label : time->simulated_label;
+			snprintf(text, LABEL_MAX, "%s (%s)", panel->x_label.time, time->unit);
+			return (struct axis_label){text, time->unit};
 		}
 	}
 	return panel->x_label;
@@ -115,7 +110,7 @@ void user_axes_write_long_time(FILE *script, const struct panel *panel, double s
 void user_axes_mark(struct plot *plot, const struct panel *panel)
 {
 	const struct figure_mark *mark = &plot->request->mark;
-	bool x = mark->axis == 'x', numbers = x ? plot->page.x == NULL : panel->y_label != NULL;
+	bool x = mark->axis == 'x', numbers = x ? plot->page.x == NULL : panel->y_label.text != NULL;
 	const double at = mark->at * ratio(mark->unit, x ? plot->x_unit : plot->y_unit);
 	const bool within = x ? at >= panel->x_min && at <= panel->x_max : at >= panel->y_min && at <= panel->y_max;
 	if (mark->axis == '\0' || !numbers || !within) {
@@ -176,9 +171,7 @@ static void note_label(const char *label, const char *own, const char *unit, boo
 	const struct stated_unit stated = stated_unit(label, unit);
 	const bool mistakes_share = !isnan(stated_ratio(unit, "%")) && stated.fit != UNIT_FITS &&
 		(strcmp(unit, "%") == 0) != (strchr(label, '%') != NULL);
-	const bool is_told = unit[0] == '\0' && strlen(stated.unit) > 2 &&
-		strstr(own, stated.unit) != NULL; /* "bytes sent" */
-	if (is_chosen || mistakes_share || (stated.fit == UNIT_UNCHECKED && !is_told)) {
+	if (is_chosen || mistakes_share || stated.fit == UNIT_UNCHECKED) {
 		fprintf(log, "Note: the axis `%s` shows %s.\n", label, own);
 	}
 }
@@ -216,7 +209,6 @@ void user_axes_check(const struct plot *plot, char why[WHY_BYTES])
 		: range_is_given(&request->y_range)     ? "--yrange"
 		: request->mark.axis == 'y'             ? "--mark"
 												: NULL;
-	char shown_unit[24]; /* `x_unit` is that of the data, which a long time axis converts */
 	why[0] = '\0';
 	const bool x_outside = is_outside(&request->x_range, plot->x_unit, &plot->x_data);
 	if (!(same != NULL && plot->y_label.varies) && refuse_unit(plot, why)) {
@@ -244,7 +236,7 @@ void user_axes_check(const struct plot *plot, char why[WHY_BYTES])
 			request->y_label != NULL ? ", or use --names" : "");
 	} else if (request->x_label != NULL && strcmp(request->x_label, "none") != 0 && plot->x_label.varies) {
 		snprintf(why, WHY_BYTES, "--xlabel would be the same for several keys: use --names");
-	} else if (!refuse_label('x', request->x_label, plot->x_label.text, unit_of(plot->x_label.text, shown_unit), why)) {
+	} else if (!refuse_label('x', request->x_label, plot->x_label.text, plot->x_label.unit, why)) {
 		refuse_label('y', request->y_label, plot->y_label.text, plot->y_unit, why);
 	}
 }

@@ -7,13 +7,13 @@
 #define WHY_BYTES 400
 
 bool range_is_given(const struct figure_range *range);
-/* A range in the unit of an axis with this label, such as "latency (ms)". Its ends are NaN if the units do not fit. */
-struct figure_range range_on_axis(const struct figure_range *range, const char *label);
+/* A range in the unit of an axis with this label. Its ends are NaN if the units do not fit. */
+struct figure_range range_on_axis(const struct figure_range *range, struct axis_label label);
 /* Replaces the ranges of a panel. */
 void user_axes_set_ranges(struct plot *plot, struct panel *panel);
 /* Returns the x label, which is in hours or days on a long time axis. Its data stay in seconds, and so do its numbers if the user's label says so, or if
- * --xrange or --mark has numbers without a unit. */
-const char *user_axes_choose_time_unit(const struct plot *plot, struct panel *panel);
+ * --xrange or --mark has numbers without a unit. `text` gets the new label. */
+struct axis_label user_axes_choose_time_unit(const struct plot *plot, struct panel *panel, char text[LABEL_MAX]);
 /* Writes the tics of such an axis, `step` of its units apart. */
 void user_axes_write_long_time(FILE *script, const struct panel *panel, double step, bool shown);
 /* Draws the mark if the panel reaches it. */

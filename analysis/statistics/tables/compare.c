@@ -374,7 +374,7 @@ static int print_request(
 		size_t n = frame_kpis(frame, names, 252);
 		names[n++] = "unsafe";
 		names[n++] = "stalled";
-		status = refuse_name(error, "KPI", request->kpi, names, n);
+		status = refuse_kpi(error, request->kpi, names, n);
 	}
 	if (status == DONE && request->sheet != NULL && request->pair != NULL) {
 		data.share = is_binary(&data, values); /* and means of 0 and 1 are shares */

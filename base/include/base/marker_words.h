@@ -51,10 +51,4 @@
 #define MARKER_TOO_LARGE "the script needs more than"
 #define MARKER_MUST_RETURN "must return"
 
-/* --- Words in labels and captions --- */
-
-#define MARKER_SHARE "(share)"
-#define MARKER_AFFECTED " affected node"
-#define MARKER_ATTACK_FROM "attack from"
-
 #endif

@@ -31,14 +31,15 @@ TEST(test_quantities)
 static void assert_key(const char *key, const char *unit, const char *expected)
 {
 	char label[LABEL_MAX];
-	key_label(label, key, unit);
+	const struct key_words words = key_words_of(key, "");
+	key_label(label, &words, unit);
 	assert_string_equal(label, expected);
 }
 
 static void assert_level(const char *key, const char *unit, const char *level, const char *expected)
 {
 	char label[LABEL_MAX];
-	level_label(label, key, unit, level);
+	level_label(label, key, "", unit, level);
 	assert_string_equal(label, expected);
 }
 
@@ -61,6 +62,28 @@ TEST(test_keys)
 	assert_level("attacks.0.nodes", "", "1", "1 attacker");
 	assert_key("predictor.drift.from", "s", "drift from (s)");
 	assert_level("protocol.view_timeout", "s", "2", "view timeout 2 s");
+}
+
+TEST(the_words_of_a_key_are_apart_from_its_unit)
+{
+	const struct key_words share = key_words_of("attacks.1.fraction", "collude");
+	assert_string_equal(share.noun, "collude attackers");
+	assert_string_equal(share.one, "collude attacker");
+	assert_string_equal(key_unit(&share, ""), "share");
+	assert_string_equal(key_words_of("attacks.1.from", "collude").prose, "start of the attack");
+	assert_string_equal(key_words_of("faults.0.kind", "").prose, "fault");
+	assert_string_equal(key_words_of("faults", "").one, "fault");
+	assert_string_equal(key_words_given("Servers (n)").one, "Server");
+
+	char label[LABEL_MAX];
+	const struct key_words size = key_words_of("protocol.max_bytes", "");
+	assert_false(key_label(label, &size, "bytes"));
+	assert_string_equal(key_unit(&size, "bytes"), "bytes");
+	level_label(label, "attacks.1.count", "collude", "nodes", "1");
+	assert_string_equal(label, "1 collude attacker");
+	assert_true(level_nodes_words(label, "attacks.1.nodes", "collude", "[4, 5, 6]"));
+	assert_string_equal(label, "collude attackers 4–6");
+	assert_false(level_members(label, "[10, 12, 14, 16, 18, 20, 22, 24, 26, 28, 30, 32, 34]"));
 }
 
 static void assert_number(double number, const char *unit, const char *expected)
@@ -208,7 +231,7 @@ TEST(test_lists_of_validators_are_no_counts)
 		{"faults.2.nodes", "[]", "no affected nodes"}, {"attacks.0.nodes", "[]", "no attackers"}};
 	char shown[LABEL_MAX];
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-		assert_true(level_nodes_words(shown, cases[i][0], cases[i][1]));
+		assert_true(level_nodes_words(shown, cases[i][0], "", cases[i][1]));
 		assert_string_equal(shown, cases[i][2]);
 	}
 	static char *audiences[] = {"half", "[5]"}, *attacks[] = {"{kind: alie}", "{kind: alie, heard_by: [5]}"};
@@ -226,7 +249,7 @@ TEST(test_ranges_and_names_keep_their_brackets)
 	char shown[LABEL_MAX];
 	level_short(shown, sizeof(shown), "case", cases, 2, 1, 24);
 	assert_string_equal(shown, "[4, 5]");
-	level_label(shown, "case", "", "none");
+	level_label(shown, "case", "", "", "none");
 	assert_string_equal(shown, "none");
 }
 
