@@ -21,11 +21,17 @@ struct crossing {
 	size_t n, first_kpi;
 	struct entry *entries;
 	FILE *remarks;
+	unsigned *forms;
 };
 
 static const char *text_of(const struct crossing *crossing, size_t entry, size_t column)
 {
 	return crossing->from->text.cells[entry * crossing->from->text.n_columns + column];
+}
+
+static const struct number_cell *number_of(const struct crossing *crossing, size_t entry, size_t column)
+{
+	return &crossing->from->numbers[(column - crossing->first_kpi) * crossing->n + entry];
 }
 
 /* The first entry with the same values of these keys. It compares whole values, since a paper shortens long ones. */
@@ -186,7 +192,7 @@ static void add_columns(const struct crossing *crossing, struct text_table *tabl
 			size_t mark = 0;
 			for (size_t i = first; i < crossing->n; i++) {
 				if (crossing->entries[i].column == first) {
-					has_value |= strcmp(text_of(crossing, i, kpi), "-") != 0;
+					has_value |= number_of(crossing, i, kpi)->forms != NUMBER_MISSING;
 					mark = mark == 0 ? crossing->entries[i].mark : mark;
 				}
 			}
@@ -209,20 +215,27 @@ static void add_cell(const struct crossing *crossing, struct text_table *table, 
 	const bool *is_bold)
 {
 	char text[100] = "-";
+	unsigned forms = NUMBER_MISSING;
 	for (size_t i = row; i < crossing->n; i++) {
 		const struct entry *entry = &crossing->entries[i];
 		if (entry->row == row && entry->column == column.first) {
-			snprintf(text, sizeof(text), "%s%s%.30s", is_bold[column.kpi * crossing->n + i] ? PAPER_BOLD : "",
+			forms = number_of(crossing, i, column.kpi)->forms |
+				(is_bold[column.kpi * crossing->n + i] ? NUMBER_BOLD : 0);
+			snprintf(text, sizeof(text), "%s%s%.30s", (forms & NUMBER_BOLD) != 0 ? PAPER_BOLD : "",
 				text_of(crossing, i, column.kpi), entry->mark > 0 ? PHRASE(" " PAPER_DAGGER "%zu", entry->mark) : "");
 		}
 	}
+	*crossing->forms |= forms;
 	text_table_cell(table, text);
 }
 
-struct text_table summary_across(const struct summary *summary, const struct long_table *from, FILE *remarks)
+struct text_table summary_across(
+	const struct summary *summary, const struct long_table *from, unsigned *forms, FILE *remarks)
 {
 	const size_t n = from->text.n_cells / from->text.n_columns, first_kpi = from->text.n_columns - from->columns->n;
-	const struct crossing crossing = {summary, from, n, first_kpi, memory_zeroed(n, sizeof(struct entry)), remarks};
+	const struct crossing crossing = {
+		summary, from, n, first_kpi, memory_zeroed(n, sizeof(struct entry)), remarks, forms};
+	*forms = 0;
 	struct wide_column *columns = memory_zeroed(from->text.n_cells, sizeof(*columns));
 	bool *is_bold = memory_zeroed(from->text.n_cells, sizeof(*is_bold));
 	for (size_t i = 0; i < n; i++) {

@@ -79,10 +79,24 @@ static void print_text(const char *text, FILE *out)
 	latex_print_text(text, strlen(text), out);
 }
 
+/* The bytes of the words that stand in place of a mean, such as "unbounded"; 0: there are none. */
+static size_t words_length(const char *text)
+{
+	char *end;
+	strtod(text, &end);
+	size_t n = 0;
+	while (end == text &&
+		(isalpha((unsigned char)text[n]) || (n > 0 && text[n] == ' ' && isalpha((unsigned char)text[n + 1])))) {
+		n++;
+	}
+	return n;
+}
+
 /* The bytes of the mean in "1.2 ±0.3", "80 [31, 97]" or "4 (n=2)". */
 static size_t mean_length(const char *text)
 {
-	return strchr("<>", text[0]) != NULL ? strlen(text) : strcspn(text, " ");
+	const size_t n = words_length(text);
+	return strchr("<>", text[0]) != NULL ? strlen(text) : n + strcspn(text + n, " ");
 }
 
 static void print_formula(const char *text, size_t n, FILE *out)
@@ -91,8 +105,8 @@ static void print_formula(const char *text, size_t n, FILE *out)
 		fputs("--", out);
 		return;
 	}
-	if (n > 0 && strncmp(text, UNBOUNDED_WORD, n) == 0) {
-		fputs(UNBOUNDED_WORD, out);
+	if (n > 0 && words_length(text) == n) {
+		latex_print_text(text, n, out);
 		return;
 	}
 	const bool is_bold = n > 0 && text[0] == PAPER_BOLD[0];
@@ -498,6 +512,12 @@ const char *paper_key_heading(const struct frame *frame, const char *key)
 		}
 	}
 	return at < 0 ? NULL : factor_heading(&frame->factors[at]);
+}
+
+const char *paper_key_noun(const struct frame *frame, const char *key)
+{
+	return paper_key_heading(frame, key) == NULL ? NULL
+												 : factor_heading_noun(&frame->factors[frame_factor(frame, key)]);
 }
 
 void paper_key_value(const struct frame *frame, const char *key, size_t row, char out[PAPER_WORDS_BYTES])
