@@ -2,6 +2,7 @@
  *
  *     # latency (ms): raft: validators, latency (ms), low, high
  *
+ * Such names are ambiguous if a label has a comma or a colon, so the new file has a tab before each field instead.
  * Both files are read line by line, and the words point into the lines. */
 #include "figure_data.h"
 
@@ -50,6 +51,12 @@ static void read_names(struct data_file *data)
 {
 	free(data->comment);
 	data->comment = memory_copy_text(data->line);
+	if (data->comment[1] == '\t') {
+		char *tab = strchr(data->comment + 2, '\t'); /* before the group */
+		tab = tab == NULL ? NULL : strchr(tab + 1, '\t');
+		data->names = tab == NULL ? (struct words){0} : split(tab + 1, "\t");
+		return;
+	}
 	char *names = data->comment + strspn(data->comment, "# ");
 	for (char *colon; (colon = strstr(names, ": ")) != NULL;) {
 		names = colon + 2;
@@ -136,7 +143,8 @@ static void compare_rows(struct data_file *old, struct data_file *new, struct fi
 	for (size_t i = 0; i < old->cells.n; i++) {
 		if (partners[i] == NO_COLUMN) {
 			add_name(comparison->lacking, old, i);
-		} else if (strcmp(old->cells.list[i], new->cells.list[partners[i]]) != 0 && !is_layout(old, i)) {
+		} else if (strcmp(old->cells.list[i], new->cells.list[partners[i]]) != 0 && !is_layout(old, i) &&
+			!is_layout(new, partners[i])) {
 			add_name(comparison->differing, old, i);
 		}
 	}

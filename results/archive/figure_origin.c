@@ -10,8 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The scripts in old archives begin with these words, so they must not change. */
-#define MADE "# Made by `synod plot` from the result "
 #define OPTION "#   "
 
 static bool read_options(const struct archive_program *program, FILE *file, struct drawn_figure *figure)
@@ -35,6 +33,20 @@ static bool read_options(const struct archive_program *program, FILE *file, stru
 	return true;
 }
 
+/* The comment has the digest as a word of its own, among words for people. */
+static bool read_digest(const char *comment, struct drawn_figure *figure)
+{
+	const size_t n = sizeof(figure->digest) - 1;
+	for (const char *word = comment; comment[0] == '#' && (word = strchr(word, ' ')) != NULL;) {
+		word++;
+		if (strspn(word, "0123456789abcdef") == n) {
+			memcpy(figure->digest, word, n);
+			return true;
+		}
+	}
+	return false;
+}
+
 bool drawn_figure_read(const struct archive_program *program, const char *script, struct drawn_figure *figure)
 {
 	char line[1200];
@@ -49,8 +61,7 @@ bool drawn_figure_read(const struct archive_program *program, const char *script
 	for (size_t i = 0; i < 2 && good; i++) { /* the second line */
 		good = fgets(line, sizeof(line), file) != NULL;
 	}
-	good = good && strncmp(line, MADE, strlen(MADE)) == 0 &&
-		sscanf(line + strlen(MADE), "%32[0-9a-f]", figure->digest) == 1 && read_options(program, file, figure);
+	good = good && read_digest(line, figure) && read_options(program, file, figure);
 	fclose(file);
 	return good;
 }

@@ -54,8 +54,9 @@ static bool set_environment(const void *temporary)
 			return false;
 		}
 	}
-	/* scenarios/reader/files/file_path.c reads the second variable. */
-	return setenv("TMPDIR", temporary, 1) == 0 && setenv("SYNOD_IN_ARCHIVE", "1", 1) == 0;
+	/* scenarios/reader/files/file_path.c reads the second variable, and analysis/figures/gnuplot/script_frame.c the third. */
+	return setenv("TMPDIR", temporary, 1) == 0 && setenv("SYNOD_IN_ARCHIVE", "1", 1) == 0 &&
+		setenv("SYNOD_TABBED_HEADINGS", "1", 1) == 0;
 }
 
 int run_program(const char *folder, const char *temporary, const char *const *arguments, bool quiet, double deadline_s)
