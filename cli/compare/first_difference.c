@@ -199,8 +199,7 @@ static const char *caveat_of(const struct first_difference *first)
 		return "The cause may also be in the rewards, which traces do not record.";
 	}
 	if (first->has_tolerance && !is_number) {
-		return FOR_CALLER(
-			"The cause may also be in the contents of messages, which are not compared with [[--tolerance]].");
+		return "The cause may also be in the contents of messages, which are not compared if a tolerance is given.";
 	}
 	return first->is_in_trace
 		? ""

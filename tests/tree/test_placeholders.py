@@ -11,6 +11,7 @@ import sys
 from test_notes import FOLDERS, TOKEN, calls
 
 PLACEHOLDER = re.compile(r'^".*\[\[(--|synod |[^]]*\|)')
+RETURNED = re.compile(r"\breturn\s+([^;(]*[?:]\s*)?(OPTION_)?FOR_CALLER\(")
 # The texts of these files are spelled by the code that prints them.
 EXCEPTIONS = {
     "analysis/figures/kinds/member_seats.c",
@@ -32,11 +33,14 @@ def unspelled(text):
 
 def main(root):
     assert unspelled('f(FOR_CALLER("[[--a]]" "[[--b]]"), "use [[--b]]", "[[0, 1]]");') == ['"use [[--b]]"']
-    found = {str(path.relative_to(root)): unspelled(path.read_text(encoding="utf-8"))
-             for folder in [*FOLDERS, "tables"] for path in sorted((root / folder).rglob("*.[ch]"))}
+    sources = {str(path.relative_to(root)): path.read_text(encoding="utf-8")
+               for folder in [*FOLDERS, "tables"] for path in sorted((root / folder).rglob("*.[ch]"))}
+    found = {path: unspelled(text) for path, text in sources.items()}
     faults = [f"{path} needs FOR_CALLER around {texts}" for path, texts in found.items()
               if texts and path not in EXCEPTIONS]
     faults += [f"{path} needs no exception" for path in EXCEPTIONS if not found.get(path)]
+    faults += [f"{path} returns the buffer of FOR_CALLER, which ends with its block"
+               for path, text in sources.items() if RETURNED.search(text)]
     sys.exit("\n".join(faults) or None)
 
 
