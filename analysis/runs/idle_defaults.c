@@ -12,6 +12,7 @@
 #include <string.h>
 
 #define CHANGE_MIN .05  /* of the larger mean, as for the line of other KPIs */
+#define OUTAGE_MIN 10   /* mean latencies; so many requests of each client would otherwise have met the outage */
 #define IN_FLIGHT_MIN 2 /* with fewer items in consensus at a time, even a window of 1 would hardly form batches */
 
 double run_number(const struct frame *frame, size_t row, const char *kpi)
@@ -195,6 +196,12 @@ static bool has_stalled(const struct judged_run *run)
 	return frame_ending(run->frame, run->row).verdict == VERDICT_STALLED;
 }
 
+/* A stalled run shows no latency. */
+static bool has_hidden_outage(const struct judged_run *run)
+{
+	return !has_stalled(run) && number_of(run, "outage_max_s") > OUTAGE_MIN * number_of(run, "latency_mean_s");
+}
+
 double run_server_load(const struct frame *frame, size_t row)
 {
 	const double message_s = strtod(frame_setting(frame, row, SERVER_MESSAGE), NULL);
@@ -242,6 +249,7 @@ static const struct {
 	{"scorer", has_judged_reports},
 	{"scorer.threshold", has_judged_reports},
 	{"stop.time", has_stalled},
+	{"workload.arrivals", has_hidden_outage},
 	{"workload.client_timeout", has_prolonged_waits}, /* older files store it, but no list of timers */
 	{"workload.density_sd", has_tested_models},
 	{"workload.max_error", has_shown_corruption},
@@ -252,7 +260,7 @@ static const struct {
 
 bool default_is_mostly_idle(const struct frame *frame, size_t row, const char *key)
 {
-	return is_default_timer(frame, row, key) || words_have(DEFAULT_OF_CPUS " stop.time", key);
+	return is_default_timer(frame, row, key) || words_have(DEFAULT_OF_CPUS " stop.time workload.arrivals", key);
 }
 
 bool default_has_acted(const struct frame *frame, const struct study_aims *aims, size_t row, const char *key)

@@ -122,6 +122,23 @@ TEST(a_closed_loop_says_if_it_has_one_client)
 }
 
 /* Raft's first leader is validator 0, and only a leader has anything to equivocate about. */
+TEST(a_closed_loop_is_named_if_it_hides_an_outage)
+{
+	write_file("t.yaml",
+		"validators: 7\nprotocol: pbft\nworkload: requests\nfaults: [{kind: crash, nodes: [0], from: 1 s}]\n");
+	expect("$SYNOD run t.yaml", 0, "`workload.arrivals` is unset");
+	expect("$SYNOD run t.yaml --long --set 'faults.0.nodes=[6]' | grep 'workload.arrivals'", 1, NULL);
+	/* One of about twenty requests is unanswered, but the service is gone for good. */
+	expect("$SYNOD run t.yaml --set 'faults.0.nodes=[4, 5, 6]'", 0, "stalled, items unanswered");
+}
+
+TEST(the_line_names_how_often_a_backdoor_is_triggered)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: none\nworkload: dimweight\nstop: {items: 50}\nattacks: [{kind: backdoor, count: 1, feature: ln_width}]\n");
+	expect("$SYNOD run t.yaml", 0, "`attacks.0.trigger_rate` of the backdoor attack is 0.1");
+}
+
 TEST(runs_in_which_an_attack_never_acted_are_counted)
 {
 	write_file("t.yaml",
