@@ -409,15 +409,6 @@ static void join_values(struct layout *layout, uint64_t settings)
 	}
 }
 
-/* The width of a column and of its interval's end, which stays beside it. */
-static size_t width_with_end(const struct layout *layout, size_t column)
-{
-	size_t width = column_width(layout, column), next = column + 1;
-	bool end = next < layout->table->n_columns && strcmp(layout->table->headings[next].text, "to") == 0 &&
-		layout->settings[next] == layout->settings[column];
-	return width + (end ? 2 + column_width(layout, next) : 0);
-}
-
 /* Prints the columns with these settings, in parts that fit the width. */
 static void print_columns(struct layout *layout, uint64_t settings)
 {
@@ -451,7 +442,7 @@ static void print_columns(struct layout *layout, uint64_t settings)
 		bool end = c == table->n_columns, here = !end && stands_in(layout, settings, c);
 		size_t more = here ? column_width(layout, c) : 0;
 		here = more > 0; /* empty columns need no place */
-		const bool is_full = here && !table->unbroken && part.width + 2 + width_with_end(layout, c) > layout->width;
+		const bool is_full = here && !table->unbroken && part.width + 2 + more > layout->width;
 		if (part.n > beginning.n && (end || is_full)) {
 			layout->overflows |= part.width > layout->width;
 			begin_block(layout);

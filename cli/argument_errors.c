@@ -1,6 +1,7 @@
 #include "argument_errors.h"
 
 #include "analysis/figures.h"
+#include "base/notice.h"
 #include "base/text_ends.h"
 #include "scenarios/scenario.h"
 
@@ -160,7 +161,7 @@ bool arguments_fit(const struct command *command, const char *output, const char
 		char result[PATH_MAX];
 		snprintf(result, sizeof(result), "%s.h5", arguments[i]);
 		if (access(arguments[i], F_OK) != 0 && access(result, F_OK) == 0) {
-			fprintf(stderr, "note: did you mean `%s`?\n", result);
+			fprintf(stderr, "%sdid you mean `%s`?\n", NOTICE_LABEL("note: ", NOTICE_NOTE, NULL), result);
 		}
 	}
 	/* `synod report results.h5 report.html` */

@@ -13,6 +13,7 @@
 #include "base/for_python.h"
 #include "base/memory.h"
 #include "base/library.h"
+#include "base/note_list.h"
 #include "base/process.h"
 #include "base/system.h"
 #include "base/text.h"
@@ -137,8 +138,12 @@ static int unknown_option(const struct command *command, const char *text)
 	names[n++] = ALLOW_OPTION;
 	names[n++] = ALLOW_COMMAND_OPTION;
 	names[n++] = "--help";
-	const char *nearest = nearest_name(text, names, n), *key = text + strspn(text, "-");
-	if (sets_key(command, key)) {
+	const struct note_phrase name = note_phrase("%.*s", (int)strcspn(text, "="), text);
+	const char *nearest = nearest_name(name.text, names, n), *key = text + strspn(text, "-");
+	if (is_for_python()) {
+		complain("unknown keyword `%s`%s", OPTION_FOR_CALLER(excerpt(name.text).text),
+			nearest == NULL ? "" : PHRASE(": did you mean `%s`?", OPTION_FOR_CALLER(nearest)));
+	} else if (sets_key(command, key)) {
 		complain("synod %s has no option '%s'; to set this key, write --set %s%s", command->name, text, key,
 			strchr(key, '=') == NULL ? "=VALUE" : "");
 	} else if (nearest != NULL) {

@@ -5,6 +5,7 @@
 
 #include "base/for_python.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "scenarios/scenario.h"
 
 #include <glob.h>
@@ -163,10 +164,9 @@ void suggest_scenario(const char *name, bool own)
 		(nearest != NULL ? stems[found] != nearest : strlen(wanted) < 3 || strstr(stems[found], wanted) == NULL)) {
 		found++;
 	}
+	fputs(NOTICE_LABEL("note: ", NOTICE_NOTE, NULL), stderr);
 	if (found < n) {
-		fprintf(stderr, "note: did you mean `%s`? ", names[found]);
-	} else {
-		fputs("note: ", stderr);
+		fprintf(stderr, "did you mean `%s`? ", names[found]);
 	}
 	fputs(FOR_CALLER("`[[synod list scenarios]]` shows all scenarios that come with synod\n"), stderr);
 	arena_finish(&arena);

@@ -163,7 +163,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	}
 	if (request.name == NULL) {
 		complain(FOR_CALLER(
-			"[[--without]] is missing: name the attack or fault to leave out, such as [[--without attacks.0]], or use [[--defaults]] or [[--assumptions]]"));
+			"[[--without]] is missing: name the attack or fault to leave out, such as [[--without attacks.0]], or use [[--defaults|defaults=True]] or [[--assumptions|assumptions=True]]"));
 		return EXIT_USAGE;
 	}
 	if (!option_number("--point", option_last(&values[OPTION_POINT]), 0, INT32_MAX, &point)) {

@@ -335,7 +335,8 @@ static bool read_request(const struct option_values *values, struct explore_requ
 	sim_time for_ns = 0;
 	if (values[OPTION_JSON].n > 0 &&
 		values[OPTION_WORST].n + values[OPTION_SHOW].n + values[OPTION_BREAK_ASSUMPTIONS].n > 0) {
-		complain(FOR_CALLER("[[--json]] cannot be combined with [[--worst]], [[--show]] or [[--break-assumptions]]"));
+		complain(FOR_CALLER(
+			"[[--json|json=True]] cannot be combined with [[--worst]], [[--show]] or [[--break-assumptions|break_assumptions=True]]"));
 		return false;
 	}
 	if (for_text != NULL && values[OPTION_RUNS].n > 0) {
@@ -476,7 +477,7 @@ static int search_worst(const struct option_values *values, const char *scenario
 			values[OPTION_STRICT].n + values[OPTION_BREAK_ASSUMPTIONS].n >
 		0) {
 		complain(FOR_CALLER(
-			"[[--worst]] cannot be combined with [[--strict]], [[--break-assumptions]], [[--for]], [[--beyond]], [[--first]] or [[--show]]; it takes [[--runs]], [[--liars]], [[--lies]] and [[--without]]"));
+			"[[--worst]] cannot be combined with [[--strict|strict=True]], [[--break-assumptions|break_assumptions=True]], [[--for]], [[--beyond|beyond=True]], [[--first|first=True]] or [[--show]]; it takes [[--runs]], [[--liars]], [[--lies]] and [[--without]]"));
 		return EXIT_USAGE;
 	}
 	if (!option_number("--liars", option_last(&values[OPTION_LIARS]), 1, SIM_NODES_MAX, &n_liars)) {

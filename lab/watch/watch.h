@@ -173,8 +173,9 @@ void watch_violated(struct lab *lab, const char *invariant, uint32_t a, uint32_t
 /* The same for a check whose values have another meaning than those of the invariant's other checks. */
 void watch_check_violated(struct lab *lab, const char *invariant, const char *check, uint32_t a, uint32_t b,
 	uint64_t instance, uint64_t value_a, uint64_t value_b, const char *detail);
-/* A `detail` may have the placeholders value_a and value_b, which are the names of the columns with its values. Writes the detail
- * with the values in their places. Returns false if it has no placeholder. */
+/* A `detail` may have the placeholders value_a and value_b, which are the names of the columns with its values. If it
+ * has one in brackets after a blank, as in "a batch (value_b)", `synod show` omits this part and explains the value below.
+ * Writes the detail with the values in their places. Returns false if it has no placeholder. */
 bool violation_in_words(const struct violation *violation, char *out, size_t size);
 /* At the run's end: sorts violations by time, since checks at the end may find earlier ones. The verdict names the
  * first safety violation. */

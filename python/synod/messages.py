@@ -47,7 +47,9 @@ def messages(said: str, scratch: str) -> list[Message]:
         message = Message.of(text)
         if message.code == "not_reused":
             message = message._replace(text=temporary_result.sub("an earlier result", message.text, count=1))
-        if message.kind == "error" or not temporary_result.search(message.text):
+        elif message.kind == "error":
+            message = message._replace(text=temporary_result.sub("the result", message.text))
+        if not temporary_result.search(message.text):
             found.append(message)
     return found
 

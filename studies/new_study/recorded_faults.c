@@ -1,6 +1,7 @@
 /* The study of a table whose faults are labelled: it compares scorers, and has no attacks. */
 #include "study.h"
 
+#include "base/for_python.h"
 #include "base/text.h"
 #include "tables/account.h"
 #include "tables/cells.h"
@@ -120,8 +121,9 @@ void study_tell_labels(struct study *study, FILE *out)
 	const size_t target = guessed_target(study);
 	if (target != NO_COLUMN && may_label_faults(study, target) && may_name_sources(study, target)) {
 		fprintf(out,
-			"If each row is a sensor's report, and `%s` says whether it was faulty, use --fault-labels with --source "
-			"and --value.\n",
+			FOR_CALLER(
+				"If each row is a sensor's report, and `%s` says whether it was faulty, use [[--fault-labels]] with [[--source]] "
+				"and [[--value]].\n"),
 			excerpt(study->table->column_names[target]).text);
 	}
 	for (size_t i = 0; outline->n_sources > 0 && i < outline->table->n_columns; i++) {
@@ -130,7 +132,8 @@ void study_tell_labels(struct study *study, FILE *out)
 		}
 		const struct column_profile profile = column_profile(outline->table, i, &study->missing);
 		if (readings_may_label_faults(outline->table, i, &profile)) {
-			fprintf(out, "If `%s` says which reports were faulty, name such columns with --fault-labels.\n",
+			fprintf(out,
+				FOR_CALLER("If `%s` says which reports were faulty, name such columns with [[--fault-labels]].\n"),
 				excerpt(outline->table->column_names[i]).text);
 			return;
 		}

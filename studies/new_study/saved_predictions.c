@@ -1,6 +1,7 @@
 /* See saved_predictions.h. */
 #include "saved_predictions.h"
 
+#include "base/for_python.h"
 #include "base/text.h"
 #include "tables/cells.h"
 #include "tables/column_types.h"
@@ -43,8 +44,9 @@ bool study_ask_about_label(struct study *study)
 		return true;
 	}
 	study_refuse(study,
-		"%s: most columns agree with `%s`, as saved predictions do. If they are predictions, name this column with "
-		"--truth. If they are features from which to predict it, name it with --target",
+		FOR_CALLER(
+			"%s: most columns agree with `%s`, as saved predictions do. If they are predictions, name this column with "
+			"[[--truth]]. If they are features from which to predict it, name it with [[--target]]"),
 		study->data, excerpt(name).text);
 	return false;
 }

@@ -107,7 +107,7 @@ static void take_item_for_time(struct study *study)
 	draft_setting(&study->draft, study_roles[DATA_ITEM].key)->value = NULL;
 	study_propose(study, DATA_TIME, draft_names(&study->draft, item.names, 1));
 	draft_setting(&study->draft, study_roles[DATA_TIME].key)->by_user = true;
-	fprintf(study->account, "`%s` holds times, so it is used as with --time instead of --item.\n",
+	fprintf(study->account, FOR_CALLER("`%s` holds times, so it is used as with [[--time]] instead of [[--item]].\n"),
 		excerpt(item.names[0]).text);
 }
 
@@ -125,7 +125,8 @@ bool study_read_with_times(struct study *study)
 	bool needed = study_has(study, DATA_TIME_FORMAT) || (study_has(study, DATA_SOURCE) && !study_has(study, DATA_ITEM));
 	if (n > 2 && needed) {
 		study_refuse(study,
-			"%s: which of the columns %s hold the time? Name one, or a date and a time of day, with --time",
+			FOR_CALLER(
+				"%s: which of the columns %s hold the time? Name one, or a date and a time of day, with [[--time]]"),
 			study->data, columns);
 		return false;
 	}
@@ -137,6 +138,8 @@ bool study_read_with_times(struct study *study)
 	}
 	study_propose_time(study, NULL);
 	fprintf(study->account,
-		"The times in %s are unsorted or unclear, and not used: --time sorts them, or shows the reason.\n", columns);
+		FOR_CALLER(
+			"The times in %s are unsorted or unclear, and not used: [[--time]] sorts them, or shows the reason.\n"),
+		columns);
 	return study_accepted(study, TELL_ERRORS);
 }

@@ -3,6 +3,7 @@
 #include "study.h"
 
 #include "base/facts.h"
+#include "base/for_python.h"
 #include "base/param_kind.h"
 #include "scenarios/scenario.h"
 #include "tables/cells.h"
@@ -240,7 +241,8 @@ bool study_propose_training(struct study *study, const char *file, const char *l
 	for (enum data_option role = DATA_SOURCES; role < DATA_COLUMNS; role++) {
 		if (role != DATA_LABEL && role != DATA_FEATURES && role != DATA_MISSING && study_has(study, role)) {
 			study_refuse(study,
-				"--label writes a training, which has no `%s`: describe the table with --columns and --form",
+				FOR_CALLER(
+					"--label writes a training, which has no `%s`: describe the table with [[--columns]] and [[--form]]"),
 				study_roles[role].key);
 			return false;
 		}

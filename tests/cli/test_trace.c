@@ -96,7 +96,7 @@ TEST(mistakes_are_told)
 	expect("$SYNOD trace " VIEW_CHANGE " --run 1", 2, "--run takes a whole number from 0 to 0, got '1'");
 	expect(
 		"$SYNOD trace " VIEW_CHANGE " --run 0 --point 0", 2, "--run cannot be combined with --point or --replication");
-	expect("$SYNOD trace " VIEW_CHANGE " --from 5", 2, "--from=5: error: ");
+	expect("$SYNOD trace " VIEW_CHANGE " --from 5", 2, "--from: error: ");
 	expect("$SYNOD trace " VIEW_CHANGE " --from '5 s' --until '5 s'", 2, "--until must be later than --from");
 	expect(
 		"$SYNOD trace " VIEW_CHANGE " --node v4", 2, "--node takes validators v0 to v3 and clients c0 to c0, got 'v4'");

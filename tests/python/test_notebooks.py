@@ -68,6 +68,10 @@ def mistakes():
         (lambda: result.to_hdf("r.h5"), "no attribute `to_hdf`.*output="),
         (lambda: result["series"], "series.*record"),
         (lambda: result.stats("latancy_mean_s"), "latancy_mean_s.*latency_mean_s"),
+        (lambda: result.plot("box", kpis="messages"), "unknown keyword `kpis=`: did you mean `kpi=`"),
+        (lambda: run(SMALL).plot("line", kpi="messages"), "^the result: nothing to show"),
+        (lambda: synod.trace(SMALL, from_="soon"), "^from_=: .*duration"),
+        (lambda: synod.effect(SMALL), "defaults=True or assumptions=True"),
         (lambda: result.stats(), "use kpi= to choose what to compare, for example"),
         (lambda: result.plot("box", ax=None), r"takes no `ax`: draw the DataFrame.*\.data"),
         (lambda: synod.aggregate("weighted-mean", [1, 2]), "needs a column called `score`"),
@@ -99,6 +103,7 @@ class Notebooks(Case):
         result = synod.run(NOISY, sweep={"validators": [4, 7]})
         self.assertRaisesRegex(synod.Error, r'^use kpi= .*synod\.call\("list", "kpis"\)', result.stats)
         self.assertRaisesRegex(synod.Error, "^use --kpi .*`synod list kpis`", synod.call, "stats", result)
+        self.assertEqual(result.stats("messages").latex, synod.call("stats", result, kpi="messages", latex=True))
 
     def test_an_error_begins_with_its_cause(self):
         with self.assertRaisesRegex(synod.Error, "^unknown key `bach`\nnote: known here.*\nnote: `PBFT` is read as"):

@@ -12,6 +12,7 @@ from test_notes import FOLDERS, TOKEN, calls
 
 PLACEHOLDER = re.compile(r'^".*\[\[(--|synod |[^]]*\|)')
 RETURNED = re.compile(r"\breturn\s+([^;(]*[?:]\s*)?(OPTION_)?FOR_CALLER\(")
+OPTION = re.compile(r'"(--[a-z-]+)", (?:NULL|"-\w"), (NULL|")')  # the name, the alias and the value
 # The texts of these files are spelled by the code that prints them.
 EXCEPTIONS = {
     "analysis/figures/kinds/member_seats.c",
@@ -39,6 +40,11 @@ def main(root):
     faults = [f"{path} needs FOR_CALLER around {texts}" for path, texts in found.items()
               if texts and path not in EXCEPTIONS]
     faults += [f"{path} needs no exception" for path in EXCEPTIONS if not found.get(path)]
+    options = OPTION.findall("".join(text for path, text in sources.items() if path.startswith("cli/")))
+    switches = {name for name, value in options} - {name for name, value in options if value != "NULL"}
+    assert "--force" in switches and "--kpi" not in switches
+    faults += [f"{path} must spell the switch {name} with `=True` for Python"
+               for path, text in sources.items() for name in sorted(switches) if f"[[{name}]]" in text]
     faults += [f"{path} returns the buffer of FOR_CALLER, which ends with its block"
                for path, text in sources.items() if RETURNED.search(text)]
     sys.exit("\n".join(faults) or None)

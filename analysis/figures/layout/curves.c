@@ -731,8 +731,8 @@ bool curves_choose_x(struct curves *curves, struct results_error *error)
 	} else if (curves->x < 0 && asked != NULL) {
 		snprintf(error->text, sizeof(error->text),
 			FOR_CALLER(
-				"`%.100s` must be swept over at least two numbers, or over lists of different lengths; `[[--kind box]] [[--by]] "
-				"%.100s` compares other values"),
+				"`%.100s` must be swept over at least two numbers, or over lists of different lengths; [[`--kind box --by |kind=\"box\" with by=\"]]%.100s[[`|\"]] "
+				"compares other values"),
 			asked, asked);
 	} else if (curves->x < 0) {
 		job_refuse(error, "no swept key has at least three numbers, or lists of different lengths");

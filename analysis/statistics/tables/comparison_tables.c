@@ -326,6 +326,20 @@ static void print_test_notes(const struct comparisons *all, FILE *out)
 	print_least_p(all, out);
 }
 
+static void print_untested(const struct comparisons *comparisons, FILE *out)
+{
+	if (comparisons->n_constant > 0) {
+		fprintf(out, "%zu comparison%s no test, because the runs within each group are all equal.\n",
+			comparisons->n_constant, comparisons->n_constant == 1 ? " has" : "s have");
+	}
+	if (comparisons->n_refused > 0) {
+		fprintf(out,
+			FOR_CALLER(
+				"%zu comparison%s no test, because a test could mislead. [[--words|words=True]] gives the reason.\n"),
+			comparisons->n_refused, comparisons->n_refused == 1 ? " has" : "s have");
+	}
+}
+
 void comparisons_print_tables(const struct comparisons *comparisons, bool listed, FILE *out)
 {
 	const struct kpi_data *data = comparisons->data;
@@ -379,7 +393,7 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 	if (!listed) {
 		fprintf(out,
 			FOR_CALLER(
-				"%zu values have %zu differences: [[--against VALUE]] prints the differences from one value, [[--full]] and [[--csv]] "
+				"%zu values have %zu differences: [[--against VALUE]] prints the differences from one value, [[--full|full=True]] and [[--csv|csv=True]] "
 				"print all.\n"),
 			grouping->n_levels, grouping->n_levels * (grouping->n_levels - 1) / 2);
 	}
@@ -397,16 +411,7 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 	if (listed && comparisons->paired) {
 		print_test_notes(comparisons, out);
 	}
-	if (comparisons->n_constant > 0) {
-		fprintf(out, "%zu comparison%s no test, because the runs within each group are all equal.\n",
-			comparisons->n_constant, comparisons->n_constant == 1 ? " has" : "s have");
-	}
-	if (comparisons->n_refused > 0) {
-		fprintf(out,
-			FOR_CALLER(
-				"%zu comparison%s no test, because a test could mislead. [[--words|words=True]] gives the reason.\n"),
-			comparisons->n_refused, comparisons->n_refused == 1 ? " has" : "s have");
-	}
+	print_untested(comparisons, out);
 	print_run_notes(data, out);
 }
 

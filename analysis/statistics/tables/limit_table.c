@@ -277,17 +277,23 @@ void limit_table_print(const struct frame *frame, struct json *json, FILE *out)
 	}
 }
 
-/* The columns from `limit` to `fails at` have the key's unit. */
-static void add_units(struct text_table *table, const char *unit)
+/* The columns from `limit` to `fails at` have the key's unit. Finishes the grid. */
+static struct text_table table_with_units(struct grid *rows, const char *unit)
 {
-	for (size_t c = 0; c < table->n_columns && unit[0] != '\0'; c++) {
-		char *heading = table->headings[c].text, text[LABEL_MAX];
-		if (table->headings[c].kind == TEXT_NUMBER && strcmp(heading, "n") != 0) {
+	size_t column_of_counts = 0;
+	for (size_t i = 0; i < rows->n_cells && rows->cells[i].kind != CELL_COUNT; i++) {
+		column_of_counts += rows->cells[i].names.heading != NULL;
+	}
+	struct text_table table = grid_as_text(rows);
+	for (size_t c = column_of_counts + 1; c < table.n_columns && unit[0] != '\0'; c++) {
+		char *heading = table.headings[c].text, text[LABEL_MAX];
+		if (table.headings[c].kind == TEXT_NUMBER) {
 			snprintf(text, sizeof(text), "%s (%s)", heading, unit);
-			table->headings[c].text = memory_copy_text(text);
+			table.headings[c].text = memory_copy_text(text);
 			free(heading);
 		}
 	}
+	return table;
 }
 
 void limit_table_print_paper(const struct frame *frame, const char *title, FILE *out)
@@ -312,8 +318,7 @@ void limit_table_print_paper(const struct frame *frame, const char *title, FILE 
 	pivot_caveats(&limits.grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, notes, sizeof(notes));
 	struct grid rows = {0};
 	add_limits(&rows, &limits, true);
-	struct text_table table = grid_as_text(&rows);
-	add_units(&table, strcmp(limits.factor->unit, "1") == 0 ? "" : limits.factor->unit);
+	struct text_table table = table_with_units(&rows, strcmp(limits.factor->unit, "1") == 0 ? "" : limits.factor->unit);
 	paper_table_print(&table, caption, caption, notes, out);
 	limits_finish(&limits);
 }

@@ -315,6 +315,15 @@ void diagnostics_add(struct diagnostics *diagnostics, const char *source, const 
 	diagnostics_code(diagnostics, code, NULL);
 }
 
+void diagnostics_rename_source(struct diagnostics *diagnostics, const char *source)
+{
+	for (size_t i = 0; i < diagnostics->n; i++) {
+		free(diagnostics->all[i].source);
+		diagnostics->all[i].source = memory_copy_text(source);
+		diagnostics->all[i].is_passed = false;
+	}
+}
+
 static int compare(const void *left, const void *right)
 {
 	const struct diagnostic *a = left, *b = right;

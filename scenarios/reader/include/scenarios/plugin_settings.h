@@ -19,6 +19,8 @@ struct diagnostics *diagnostics_create(void);
 void diagnostics_destroy(struct diagnostics *diagnostics);
 size_t diagnostics_count(const struct diagnostics *diagnostics); /* number of errors */
 void diagnostics_print(const struct diagnostics *diagnostics, FILE *out);
+/* Gives all messages so far this source, such as the option from which the caller has made a setting. */
+void diagnostics_rename_source(struct diagnostics *diagnostics, const char *source);
 
 /* Fills a plugin's settings with the defaults of its table, changed by `sets` ("key=value", with values as in
  * a scenario). `auto` stays unresolved until settings_finish. All memory comes from the arena. False, with
