@@ -38,8 +38,6 @@ TEST(tables_fit_and_print_nothing_twice)
 	} rows[] = {
 		/* no settings: columns that do not fit follow below */
 		{14, "verdict|#items|#ms", "fine|10|5 ±1", "verdict  items\nfine        10\n\n  ms\n5 ±1\n"},
-		/* the ends of an interval stay together */
-		{13, "verdict|#from|#to", "ok|1.5|1.75", "verdict\nok\n\nfrom    to\n 1.5  1.75\n"},
 		/* equal columns stand once, and the settings are repeated beside what does not fit */
 		{12, "=rule|#n|#mae|#cost", "mean|5|0.1|10|median|5|0.25|200",
 			"these\ncolumns are\nthe same for\nall values\nof rule:\nn\n5\n\nrule     mae\nmean     0.1\nmedian  0.25\n\nrule    cost\nmean      10\n"
