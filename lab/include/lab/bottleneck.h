@@ -18,6 +18,7 @@ enum bottleneck {
 	BOTTLENECK_WORKER_CARD,
 	BOTTLENECK_CONNECTIONS,     /* a mempool's batches queue up behind the windows of their connections */
 	BOTTLENECK_FULL_CONNECTION, /* without a mempool; the quorum may not need this connection */
+	BOTTLENECK_CARDS_IN_TURN,   /* of each leader while it leads, although no card is busy for most of the run */
 	BOTTLENECKS
 };
 
