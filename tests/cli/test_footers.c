@@ -139,6 +139,22 @@ TEST(the_line_names_how_often_a_backdoor_is_triggered)
 	expect("$SYNOD run t.yaml", 0, "`attacks.0.trigger_rate` of the backdoor attack is 0.1");
 }
 
+TEST(the_line_names_the_groups_of_an_equivocation)
+{
+	write_file("t.yaml", OPEN_LOAD "protocol: pbft\nstop: {items: 50}\nattacks: [{kind: equivocate, nodes: [0]}]\n");
+	expect("$SYNOD run t.yaml", 0, "`attacks.0.groups` of the equivocate attack is two halves");
+	expect("$SYNOD run t.yaml --set 'attacks.0.groups=[[1], [2, 3]]' | grep 'is two halves'", 1, NULL);
+}
+
+/* With two nodes in a cohort, a quarter of the rounds get no update. */
+TEST(rounds_without_a_step_are_not_called_a_divergence)
+{
+	write_file("t.yaml",
+		"validators: 1\nprotocol: central\naggregator: mean\nworkload: {kind: fltrain, server: plain, rounds: 40, population: 20, cohort: 2, answers: {dropout: 0.5}}\n");
+	expect("$SYNOD run t.yaml --kpi accuracy >said 2>&1; grep -c diverged said", 1, "0\n");
+	expect("cat said", 0, "trainings in which some rounds made no step");
+}
+
 TEST(runs_in_which_an_attack_never_acted_are_counted)
 {
 	write_file("t.yaml",
