@@ -176,10 +176,10 @@ static const struct param slow_primary_params[] = {
 	ATTACK_WHO_PARAMS(struct attack_slow_primary),
 	{PARAM(DURATION, "delay", struct attack_slow_primary, delay_ns), .flags = PARAM_AUTO, .max = (double)SIM_NEVER,
 		.fallback = "auto",
-		.help = "time by which the attacker delays each proposal. `auto` is the leader timeout minus four one-way "
-				"delays (the 99.9th percentile of the slowest link), but at least half of the timeout. This keeps "
-				"the attacker's views alive, except in `hotstuff`, whose views have more phases. To stay below its "
-				"timeout, subtract eight one-way delays"},
+		.help =
+			"time by which the attacker delays each proposal. `auto` is the leader timeout minus four one-way "
+			"delays (the 99.9th percentile of the slowest link), but at least half of the timeout. This keeps "
+			"the attacker's views alive. In `hotstuff`, whose views have more phases, it is the timeout minus eight delays"},
 	PARAM_END,
 };
 

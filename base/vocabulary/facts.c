@@ -174,6 +174,8 @@ const struct fact_trait fact_traits[] = {
 	{"adds retransmission",
 		"A protocol's design assumes reliable links, and its implementation recovers lost messages in a way of its own. The output "
 		"says so if messages are lost at random."},
+	{"votes three times in each view",
+		"A protocol's view takes eight message delays, so a slow leader must leave twice the usual time before the timeout."},
 	{"assumes ordered links",
 		"A protocol needs the messages of one sender to arrive in the order in which they were sent."},
 	{"promises totality", "With this protocol, every correct validator executes what another one has executed."},

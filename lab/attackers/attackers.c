@@ -1,5 +1,6 @@
 /* Attacks on nodes. The laboratory knows the protocol and forges its messages for them. */
 #include "attackers.h"
+#include "base/facts.h"
 #include "scenarios/population.h"
 #include "clients/transaction_store.h"
 #include "clients/item_arrivals.h"
@@ -616,7 +617,8 @@ sim_time attackers_auto_delay_ns(const struct scenario *scenario)
 		return 0; /* no attack uses it then: the scenario's check refuses that */
 	}
 	sim_time way = scenario->shape.delay_p999_ns;
-	return way < patience / 8 ? patience - 4 * way : patience / 2;
+	const int n_ways = plugin_declares(&scenario->protocol, "votes three times in each view") ? 8 : 4;
+	return way < patience / 2 / n_ways ? patience - n_ways * way : patience / 2;
 }
 
 void attackers_alter(struct lab *lab, struct command *command)
