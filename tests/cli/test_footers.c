@@ -155,6 +155,25 @@ TEST(rounds_without_a_step_are_not_called_a_divergence)
 	expect("cat said", 0, "trainings in which some rounds made no step");
 }
 
+/* The leader sends each request to three followers, so its link carries a little under 1,000 requests per second. */
+TEST(a_load_just_below_the_capacity_may_not_have_settled)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: raft\nnetwork: {bandwidth: 24 Mbit/s}\nworkload: {kind: requests, size: 1 kB, arrivals: {kind: regular, rate: 920 /s}}\n");
+	expect("$SYNOD run t.yaml", 0, "queues settle slowly");
+	expect("$SYNOD run t.yaml --set 'workload.arrivals.rate=500 /s' | grep 'settle slowly'", 1, NULL);
+}
+
+TEST(a_slow_primary_stays_below_the_timeout_of_each_chained_protocol)
+{
+	write_file("t.yaml",
+		"validators: 4\nworkload: requests\nstop: {items: 20}\nattacks: [{kind: slow-primary, nodes: [0]}]\n"
+		"sweep: {protocol: [hotstuff, chained-hotstuff, jolteon, monadbft], network.latency: [3 ms, 25 ms]}\n");
+	expect(
+		"$SYNOD run t.yaml -q --no-table -o slow.h5 && $SYNOD show slow.h5 --csv --where views_given_up=0 | tail -n +2 | wc -l",
+		0, "8\n");
+}
+
 TEST(runs_in_which_an_attack_never_acted_are_counted)
 {
 	write_file("t.yaml",
