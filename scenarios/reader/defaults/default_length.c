@@ -229,10 +229,9 @@ struct length_need length_need_of(struct scenario *scenario)
 		scenario->stop.items = (int64_t)fmax(
 			STOP_ITEMS_DEFAULT, fmin(n_items, fmin(STEADY_ITEMS_MAX * n_bundled(scenario), 4e9)));
 		/* A request that waits for several blocks of a slow chain may take longer than the whole default time. */
-		const double steady_s = STEADY_REQUESTS * run_planned_wait_s(scenario);
-		if (steady_s > DEFAULT_TIME_S) {
-			scenario->stop.items = (int64_t)fmin(n_items, (double)scenario->stop.items);
-			allow_time(scenario, 2 * steady_s);
+		const double wait_s = run_planned_wait_s(scenario);
+		if (STEADY_REQUESTS * wait_s > DEFAULT_TIME_S) {
+			allow_time(scenario, 2 * wait_s * ceil(STEADY_REQUESTS * (double)scenario->stop.items / n_items));
 		}
 	}
 	need.usual_s = fmin((double)scenario->stop.items / need.per_s, DEFAULT_TIME_S);
