@@ -40,8 +40,7 @@ const struct note_declaration declared_notes[] = {
 		.variant = "reason"),
 	ON_RUN("far-behind", NORMAL, "",
 		"validator {number} is running and honest, but is {lag} behind the others at the end: it has executed "
-		"{some_of_all} instances{others}. The system may therefore be less fault-tolerant than it seems. To test "
-		"this, crash another validator"),
+		"{some_of_all} instances{others}. {consequence}"),
 	ON_RUN("unchecked-delivery", HIGH, "undelivered",
 		"the invariant `delivery` was not checked, so lost messages would go unnoticed. For this check, the clients "
 		"ask the validators which messages they have received, but the run ended before they had all answers. "

@@ -174,6 +174,21 @@ TEST(a_slow_primary_stays_below_the_timeout_of_each_chained_protocol)
 		0, "8\n");
 }
 
+TEST(the_line_says_that_a_reputation_ignores_the_current_report)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: none\nworkload: dimweight\nstop: {items: 20}\nscorer: {kind: reputation}\nattacks: [{kind: random, count: 1}]\n");
+	expect("$SYNOD run t.yaml", 0, "`scorer.present` is off");
+	expect("$SYNOD run t.yaml --set scorer.present=on | grep 'is off'", 1, NULL);
+}
+
+TEST(a_validator_that_stops_after_a_conflict_is_said_to_lower_the_divergence)
+{
+	write_file(
+		"t.yaml", "validators: 4\nprotocol: pbft\nworkload: requests\nattacks: [{kind: equivocate, nodes: [0, 1]}]\n");
+	expect("$SYNOD run t.yaml", 0, "understates the disagreement");
+}
+
 TEST(runs_in_which_an_attack_never_acted_are_counted)
 {
 	write_file("t.yaml",
