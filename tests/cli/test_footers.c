@@ -189,6 +189,21 @@ TEST(a_validator_that_stops_after_a_conflict_is_said_to_lower_the_divergence)
 	expect("$SYNOD run t.yaml", 0, "understates the disagreement");
 }
 
+TEST(a_busy_cpu_with_one_client_is_not_called_the_capacity)
+{
+	write_file("t.yaml",
+		"validators: 7\nprotocol: pbft\nworkload: requests\nnode: {receive: 10 ms}\nnetwork: {latency: 1 ms}\nstop: {items: 100}\n");
+	expect("$SYNOD run t.yaml", 0, "More clients may still raise the throughput");
+	expect("$SYNOD run t.yaml --set protocol.batch=1 | grep 'More clients'", 1, NULL);
+}
+
+TEST(the_line_says_what_the_median_costs_on_unequal_data)
+{
+	write_file("t.yaml", "validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 3, shards: sorted}\n");
+	expect("$SYNOD run t.yaml", 0, "`aggregator` is median (on unequal data");
+	expect("$SYNOD run t.yaml --long --set workload.shards=equal | grep 'on unequal data'", 1, NULL);
+}
+
 TEST(runs_in_which_an_attack_never_acted_are_counted)
 {
 	write_file("t.yaml",
