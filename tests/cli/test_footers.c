@@ -204,6 +204,14 @@ TEST(the_line_says_what_the_median_costs_on_unequal_data)
 	expect("$SYNOD run t.yaml --long --set workload.shards=equal | grep 'on unequal data'", 1, NULL);
 }
 
+TEST(local_steps_name_the_optimiser_and_their_free_time)
+{
+	write_file("t.yaml", "validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 3, local_steps: 3}\n");
+	expect("$SYNOD run t.yaml", 0, "local steps take no time; `workload.optimiser` is momentum");
+	expect("$SYNOD check t.yaml", 0, "optimiser: momentum");
+	expect("$SYNOD run t.yaml --set workload.local_steps=1 | grep 'workload.optimiser'", 1, NULL);
+}
+
 TEST(runs_in_which_an_attack_never_acted_are_counted)
 {
 	write_file("t.yaml",

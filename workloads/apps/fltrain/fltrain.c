@@ -516,9 +516,10 @@ static const struct param params[] = {
 		.when = "compression = top-k", .help = "fraction of a gradient's values that top-k compression keeps"},
 	{PARAM(DURATION, "compute", struct fltrain, compute_ns), .max = 1e18, .fallback = "0 s",
 		.each = offsetof(struct fltrain, computes), .below = "patience * epoch",
-		.help = "time that a node needs to compute a gradient. A node begins its next gradient as soon as it has "
-				"finished the previous one and has received a newer model. If `staleness` is 0 and all nodes need "
-				"the same time, this includes nodes whose gradient came too late for the previous round"},
+		.help =
+			"time that a node needs to compute a gradient, including all its `local_steps`. A node begins its next gradient as soon as it has "
+			"finished the previous one and has received a newer model. If `staleness` is 0 and all nodes need "
+			"the same time, this includes nodes whose gradient came too late for the previous round"},
 	{PARAM(CHOICE, "server", struct fltrain, server), .choices = "replicated|plain", .fallback = "replicated",
 		.facts = "needs a single server if server = plain",
 		.help = "how gradients and models are transferred. replicated: each validator downloads all gradients from "
