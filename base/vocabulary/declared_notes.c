@@ -256,8 +256,8 @@ const struct note_declaration declared_notes[] = {
 		"that verdict requires a longer time without progress (`liveness_bound`, {time}). To tell a slow system "
 		"from a stalled one, raise `stop.time`"),
 	ON_SWEEP("at-reach", NORMAL, "at_reach",
-		"for up to {share} of a run's items, the attack `adaptive` sent the most extreme values that its "
-		"parameter `reach` allows. The errors may therefore reflect this limit, and not the strength of the "
+		"for up to {share} of a run's items, the attack `adaptive` did more harm with the largest shift that its "
+		"parameter `reach` allows than with any smaller one. The errors may therefore reflect this limit, and not the strength of the "
 		"defence. Compare with a higher `reach`"),
 	ON_SWEEP("no-steady-state", HIGH, "latency_mean_s",
 		"{some} runs have no latencies, because `warmup: auto` found no steady state in which to measure them. "
