@@ -127,6 +127,12 @@ static bool has_shaped_decisions(const struct judged_run *run)
 		has_condition(run->frame, run->row, HAS_UNEQUAL_DATA);
 }
 
+/* Under attack, a lower accuracy has an obvious other cause. */
+static bool has_ended_learning(const struct judged_run *run)
+{
+	return run->aims->compares_models;
+}
+
 static bool has_judged_reports(const struct judged_run *run)
 {
 	return has_lies(run) || number_of(run, "false_reject_rate") > 0;
@@ -254,6 +260,7 @@ static const struct {
 	{"workload.density_sd", has_tested_models},
 	{"workload.max_error", has_shown_corruption},
 	{"workload.quorum", has_met_slow_nodes},
+	{"workload.rounds", has_ended_learning},
 	{"workload.tolerance", has_compared_corruption},
 	{"workload.volumetric", has_tested_models},
 };

@@ -212,6 +212,23 @@ TEST(local_steps_name_the_optimiser_and_their_free_time)
 	expect("$SYNOD run t.yaml --set workload.local_steps=1 | grep 'workload.optimiser'", 1, NULL);
 }
 
+TEST(the_rounds_are_named_if_honest_trainings_differ)
+{
+	write_file("t.yaml",
+		"validators: 1\nprotocol: central\nworkload: {kind: fltrain, data: synthetic, rows: 100}\nsweep: {workload.rate: [0.0001, 0.1]}\n");
+	expect("$SYNOD run t.yaml", 0, "`workload.rounds` is 200");
+	expect("$SYNOD run t.yaml --set workload.rounds=200 | grep 'workload.rounds'", 1, NULL);
+}
+
+/* The values of another attack beat the shifts within the default `reach`, although the mean has no worst error. */
+TEST(the_reach_of_an_adaptive_attack_limits_the_mean_but_not_the_median)
+{
+	write_file("t.yaml",
+		"validators: 7\nprotocol: none\nworkload: dimweight\nstop: {items: 20}\nattacks: [{kind: adaptive, count: 2}]\n");
+	expect("$SYNOD run t.yaml --set aggregator=mean", 0, "Compare with a higher `reach`");
+	expect("$SYNOD run t.yaml --set aggregator=median | grep 'a higher `reach`'", 1, NULL);
+}
+
 TEST(runs_in_which_an_attack_never_acted_are_counted)
 {
 	write_file("t.yaml",
