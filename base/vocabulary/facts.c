@@ -178,6 +178,8 @@ const struct fact_trait fact_traits[] = {
 		"A protocol's view takes eight message delays, so a slow leader must leave twice the usual time before the timeout."},
 	{"may ignore the current report",
 		"A scorer with this switch off scores only the sender's past, which the output then says."},
+	{"may leave ties to the network",
+		"Without this parameter of an attack, the order of arrival decides between equal branches, which the output then says."},
 	{"assumes ordered links",
 		"A protocol needs the messages of one sender to arrive in the order in which they were sent."},
 	{"promises totality", "With this protocol, every correct validator executes what another one has executed."},

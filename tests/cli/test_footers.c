@@ -229,6 +229,14 @@ TEST(the_reach_of_an_adaptive_attack_limits_the_mean_but_not_the_median)
 	expect("$SYNOD run t.yaml --set aggregator=median | grep 'a higher `reach`'", 1, NULL);
 }
 
+TEST(the_line_says_who_wins_the_ties_of_selfish_mining)
+{
+	write_file("t.yaml",
+		"validators: 5\nprotocol: nakamoto\nworkload: requests\nstop: {items: 30}\nattacks: [{kind: selfish-mining, count: 2}]\n");
+	expect("$SYNOD run t.yaml", 0, "`attacks.0.gamma` of the selfish-mining attack is none");
+	expect("$SYNOD run t.yaml --set attacks.0.gamma=0.5 | grep gamma", 1, NULL);
+}
+
 TEST(runs_in_which_an_attack_never_acted_are_counted)
 {
 	write_file("t.yaml",

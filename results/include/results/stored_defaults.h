@@ -46,7 +46,7 @@
 
 struct stored_default {
 	const char *key;
-	const char *value; /* for people: "auto, so batches grow with the load" */
+	const char *value; /* for people: "auto, so only a busy leader batches" */
 	const char *owner; /* the kind of the attack that has the key; NULL or "": the key needs none */
 };
 
