@@ -233,6 +233,12 @@ static bool has_sized_certificates(const struct judged_run *run)
 	return has_shaped_costs(run) && (is_busy || sweeps(run->frame, "validators"));
 }
 
+/* With two requests in a batch on average, sharing has halved the messages per item. */
+static bool has_shared_batches(const struct judged_run *run)
+{
+	return has_shaped_costs(run) && number_of(run, "decided") >= 2 * number_of(run, "instances");
+}
+
 static bool has_met_slow_nodes(const struct judged_run *run)
 {
 	return has_condition(run->frame, run->row, HAS_STRAGGLERS) ||
@@ -245,6 +251,7 @@ static const struct {
 } rules[] = {
 	{"aggregator", has_shaped_decisions},
 	{"aggregator.faulty", has_shaped_decisions},
+	{"network.latency", has_shared_batches},
 	{"network.transport", has_lost_messages},
 	{DEFAULT_OF_CPUS, would_load_servers},
 	{"protocol.batch_delay", has_shaped_costs},
@@ -267,7 +274,8 @@ static const struct {
 
 bool default_is_mostly_idle(const struct frame *frame, size_t row, const char *key)
 {
-	return is_default_timer(frame, row, key) || words_have(DEFAULT_OF_CPUS " stop.time workload.arrivals", key);
+	return is_default_timer(frame, row, key) ||
+		words_have(DEFAULT_OF_CPUS " network.latency stop.time workload.arrivals", key);
 }
 
 bool default_has_acted(const struct frame *frame, const struct study_aims *aims, size_t row, const char *key)

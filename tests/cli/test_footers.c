@@ -179,7 +179,7 @@ TEST(the_line_says_that_a_reputation_ignores_the_current_report)
 	write_file("t.yaml",
 		"validators: 4\nprotocol: none\nworkload: dimweight\nstop: {items: 20}\nscorer: {kind: reputation}\nattacks: [{kind: random, count: 1}]\n");
 	expect("$SYNOD run t.yaml", 0, "`scorer.present` is off");
-	expect("$SYNOD run t.yaml --set scorer.present=on | grep 'is off'", 1, NULL);
+	expect("$SYNOD run t.yaml --set scorer.present=on | grep -e 'is off' -e scorer.of", 1, NULL);
 }
 
 TEST(a_validator_that_stops_after_a_conflict_is_said_to_lower_the_divergence)
@@ -235,6 +235,21 @@ TEST(the_line_says_who_wins_the_ties_of_selfish_mining)
 		"validators: 5\nprotocol: nakamoto\nworkload: requests\nstop: {items: 30}\nattacks: [{kind: selfish-mining, count: 2}]\n");
 	expect("$SYNOD run t.yaml", 0, "`attacks.0.gamma` of the selfish-mining attack is none");
 	expect("$SYNOD run t.yaml --set attacks.0.gamma=0.5 | grep gamma", 1, NULL);
+}
+
+TEST(the_line_names_what_skews_the_data)
+{
+	write_file("t.yaml", "validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 3, shards: dirichlet}\n");
+	expect("$SYNOD run t.yaml", 0, "`workload.shards.alpha` is 0.1");
+	expect("$SYNOD run t.yaml --set 'workload.shards={kind: dirichlet, alpha: 0.1}' | grep alpha", 1, NULL);
+}
+
+TEST(a_constant_delay_is_named_if_waiting_clients_share_batches)
+{
+	write_file("t.yaml",
+		"validators: 7\nprotocol: pbft\nnode: {like: server}\nworkload: requests\nsweep: {workload.clients: [1, 12]}\n");
+	expect("$SYNOD run t.yaml", 0, "`network.latency` is constant");
+	expect("$SYNOD run t.yaml --set node={} | grep 'is constant'", 1, NULL);
 }
 
 TEST(runs_in_which_an_attack_never_acted_are_counted)

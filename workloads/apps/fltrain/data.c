@@ -663,7 +663,8 @@ double data_scaled(const struct data *data, uint32_t feature, double value)
 }
 
 static const struct param dirichlet_params[] = {
-	{PARAM(REAL, "alpha", struct spread_settings, alpha), .flags = PARAM_EXCLUDE_MIN, .max = 1e9, .fallback = "0.1",
+	{PARAM(REAL, "alpha", struct spread_settings, alpha), .flags = PARAM_EXCLUDE_MIN | PARAM_IN_LEGEND, .max = 1e9,
+		.fallback = "0.1",
 		.help = "concentration of the Dirichlet distribution. With 0.1, most nodes have only one or two classes, and "
 				"with 100, all nodes have similar data"},
 	PARAM_END,
