@@ -252,6 +252,13 @@ TEST(a_constant_delay_is_named_if_waiting_clients_share_batches)
 	expect("$SYNOD run t.yaml --set node={} | grep 'is constant'", 1, NULL);
 }
 
+TEST(the_chosen_length_is_named_if_it_weighs_a_fault)
+{
+	write_file("t.yaml", OPEN_LOAD "protocol: raft\nfaults: [{kind: crash, nodes: [0], from: 40 s}]\n");
+	expect("$SYNOD run t.yaml", 0, "`stop.arrivals` is 80 s");
+	expect("$SYNOD run t.yaml --set stop.arrivals=80s | grep 'stop.arrivals'", 1, NULL);
+}
+
 TEST(runs_in_which_an_attack_never_acted_are_counted)
 {
 	write_file("t.yaml",
