@@ -11,6 +11,7 @@
 #include <stdlib.h>
 
 #define PILE_LEAST 20   /* gaps without idle time that a cost needs */
+#define USUAL_SHARE .1  /* of the gaps of the commonest kind of message; a chosen number */
 #define GAPS_MOST 50000 /* more would hardly improve the result */
 
 /* The time between two handlers, the kind of the second message, and the messages that the processor sent between them. */
@@ -278,6 +279,23 @@ static struct interval interval_of(size_t n, double cost, double error)
 	return (struct interval){n, cost, fmax(cost - reach, 0), cost + reach};
 }
 
+/* Returns its column. A rare kind does not count, since it may be a retransmission whose signature needs no second check. */
+static size_t cheapest_usual_kind(const struct costs *costs, const struct gap *gaps, size_t n)
+{
+	size_t *counts = memory_zeroed(costs->n_kinds, sizeof(*counts)), commonest = 0;
+	for (size_t i = 0; i < n; i++) {
+		const size_t column = costs->columns[gaps[i].kind];
+		commonest = ++counts[column] > counts[commonest] ? column : commonest;
+	}
+	size_t least = commonest;
+	for (size_t k = 0; k < costs->n_kinds; k++) {
+		const bool is_usual = (double)counts[k] >= USUAL_SHARE * (double)counts[commonest];
+		least = is_usual && costs->values[k] < costs->values[least] ? k : least;
+	}
+	free(counts);
+	return least;
+}
+
 /* The costs that do not depend on sizes. Sorts the gaps. */
 static void estimate_by_kind(const struct message_log *log, struct gap *gaps, size_t n, struct work *work)
 {
@@ -293,10 +311,7 @@ static void estimate_by_kind(const struct message_log *log, struct gap *gaps, si
 		n_near = refine(&costs, gaps, n, width, near);
 	}
 	if (n_near > 0) {
-		size_t least = 0;
-		for (size_t k = 1; k < costs.n_kinds; k++) {
-			least = costs.values[k] < costs.values[least] ? k : least;
-		}
+		const size_t least = cheapest_usual_kind(&costs, near, n_near);
 		work->seen = true;
 		work->spread_ns = costs.spread_ns;
 		work->receive = interval_of(n_near, costs.values[least], costs.errors[least]);
