@@ -58,6 +58,7 @@ struct client {
 	uint64_t view;              /* the view in which that validator leads */
 	uint32_t last_tried;        /* the last server tried in the search for a leader */
 	sim_time answered_at;       /* the latest answer; 0: none */
+	sim_time latest_ns;         /* the latency of the latest answer */
 	sim_time latency_ns;        /* a moving average */
 	sim_time served_until;      /* the latest first sending of an answered request; open earlier ones are overtaken */
 	bool sees_queue;            /* the latest answer took over a quarter of `client_timeout` */

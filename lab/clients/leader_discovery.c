@@ -5,6 +5,8 @@
  * its leader again, and the next server as well. A client that learns of a newer leader sends it all outstanding
  * requests, once.
  *
+ * With the default timeout, a client that gets no answer at all asks sooner (client_check_silence).
+ *
  * If no leader is known or no server answers, the client searches: it tries the servers in turn with one request, and
  * the other requests wait (their `sent_to` is NODE_NONE).
  *
@@ -18,6 +20,7 @@
  * A `client_timeout` far below the latency causes needless probing. */
 #include "clients.h"
 #include "measure/acted_keys.h"
+#include "measure/measure.h"
 #include "transaction_store.h"
 #include "membership/membership.h"
 
@@ -135,6 +138,7 @@ void client_has_answer(struct lab *lab, uint32_t id, const struct transaction *t
 	sim_time latency = lab->world.now - transaction->sent_at, pause = client->search_pause_ns;
 	client->search_pause_ns = 0;
 	client->answered_at = lab->world.now;
+	client->latest_ns = latency;
 	if (pause > 0) { /* after an outage, or an overload in which answers take longer than a pause */
 		client->latency_ns = client->latency_ns > pause ? client->latency_ns : pause;
 		ask_for_all(lab, id, lab->clients->policy != CLIENT_HINTED);
@@ -188,6 +192,23 @@ void client_try_another(struct lab *lab, uint32_t id, transaction_id transaction
 	}
 }
 
+/* A slow service is not a silent one, so the wait is at least twice the average latency. Where no queue can form, a long
+ * average shows only earlier waits for lost messages, which must not prolong the next wait. */
+static sim_time silence_ns(const struct lab *lab, const struct client *client)
+{
+	const bool is_over = client->latest_ns < client->latency_ns && !spares_queues(lab);
+	const sim_time recent_ns = is_over ? client->latest_ns : client->latency_ns;
+	const sim_time slow_ns = sim_time_add(recent_ns, recent_ns);
+	return slow_ns > lab->scenario->client_silence_ns ? slow_ns : lab->scenario->client_silence_ns;
+}
+
+/* A search must not find a new leader later than the checks for silence would. */
+static bool may_pause_longer(const struct lab *lab, const struct client *client)
+{
+	return client->search_pause_ns < SEARCH_PAUSE_MAX_NS &&
+		(lab->scenario->client_silence_ns == 0 || 2 * client->search_pause_ns <= silence_ns(lab, client));
+}
+
 void client_continue_search(struct lab *lab, uint32_t id)
 {
 	struct client *client = &lab->clients->list[id];
@@ -208,19 +229,12 @@ void client_continue_search(struct lab *lab, uint32_t id)
 			membership_client_waits(lab, id);
 		}
 		client_ask(lab, id, transaction, next_server(lab, id, transaction_of(lab, transaction)->sent_to));
-		client->search_pause_ns *= client->search_pause_ns < SEARCH_PAUSE_MAX_NS ? 2 : 1;
+		client->search_pause_ns *= may_pause_longer(lab, client) ? 2 : 1;
 	} else {
 		uint32_t next = NODE_NONE;
 		client_repeat(lab, id, transaction, &next);
 	}
 	client->search_at = sim_time_add(lab->world.now, client->search_pause_ns);
-}
-
-/* A slow service is not a silent one, so the wait is at least twice the average latency. */
-static sim_time silence_ns(const struct lab *lab, const struct client *client)
-{
-	const sim_time slow_ns = sim_time_add(client->latency_ns, client->latency_ns);
-	return slow_ns > lab->scenario->client_silence_ns ? slow_ns : lab->scenario->client_silence_ns;
 }
 
 void client_watch_silence(struct lab *lab, uint32_t id)
@@ -233,8 +247,9 @@ void client_watch_silence(struct lab *lab, uint32_t id)
 	}
 }
 
-/* If a client hears nothing at all, it sends its oldest request to other validators, long before that request times out. A
- * shorter timeout for all requests would instead multiply the load of a leader that is merely overloaded. */
+/* If a client hears nothing at all, it sends its oldest request again, long before that request times out. A shorter timeout
+ * for all requests would instead multiply the load of a leader that is merely overloaded. Like the protocols' repetitions, this
+ * begins only once something can have been lost, so that a fault changes nothing before it acts. */
 void client_check_silence(struct lab *lab, uint32_t id)
 {
 	struct client *client = &lab->clients->list[id];
@@ -245,8 +260,9 @@ void client_check_silence(struct lab *lab, uint32_t id)
 	uint32_t i = 0;
 	const transaction_id oldest = client_next_outstanding(lab, id, &level, &i);
 	client->check_at = 0;
-	if (oldest == TRANSACTION_NONE || level > 0) {
-		return; /* the usual timeouts have taken over */
+	const bool asks_all = lab->clients->policy == CLIENT_TO_ALL;
+	if (oldest == TRANSACTION_NONE || (level > 0 && asks_all) || client->search_pause_ns > 0) {
+		return; /* all validators have the request, or the client is asking them already */
 	}
 	struct transaction *asked = transaction_of(lab, oldest);
 	const sim_time since = asked->sent_at > client->answered_at ? asked->sent_at : client->answered_at;
@@ -255,14 +271,17 @@ void client_check_silence(struct lab *lab, uint32_t id)
 		return;
 	}
 	client->check_at = sim_time_add(lab->world.now, silence_ns(lab, client));
-	if (client->search_pause_ns > 0 || (asked->unordered && lab->clients->reads == READS_ALL)) {
-		return; /* it asks other validators already */
+	const struct network_settings *network = &lab->scenario->network;
+	const bool may_help = has_been_disturbed(lab) || (network->loss > 0 && network->transport.plugin == NULL);
+	if (!may_help || (asked->unordered && lab->clients->reads == READS_ALL)) {
+		return;
 	}
 	client_timer_acts(lab, CLIENT_SILENCE, lab->world.now - since);
 	acted_keys_see_resend(lab, asked->item);
-	if (lab->clients->policy == CLIENT_TO_ALL) {
+	if (asks_all) {
 		client_ask_all(lab, id, oldest);
 	} else {
+		client_ask(lab, id, oldest, client->believed_leader); /* a message may have been lost */
 		client_ask(lab, id, oldest, next_server(lab, id, client->believed_leader));
 	}
 }

@@ -197,7 +197,7 @@ TEST(a_walk_names_the_keys_of_its_pace_and_its_end)
 	expect_note("--set stop.items=3 --set workload.arrivals=100/s", "workload.data.every", true);
 	expect_note("--set stop.items=3", "workload.data.every", false);
 	expect_note("", "default `stop.time` ends the run by 1000 s", true);
-	expect_note("--set workload=requests", "default `stop.time` ends the run by 600 s", true);
+	expect_note("--set workload=requests", "default `stop.time` ends the run by 3400 s", true);
 	expect_note("--set 'faults=[]'", "`stop.time`", false);
 	expect_note("--set faults.0.until=1200s", "default `stop.time`", false);
 	expect_note("--set stop.time=5s", "default `stop.time`", false);

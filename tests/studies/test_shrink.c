@@ -8,7 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#define FRAME "validators: %d\nprotocol: %s\nnetwork: {latency: 10 ms}\nworkload: requests\nstop: {items: 20}\n"
+#define FRAME \
+	"validators: %d\nprotocol: %s\nnetwork: {latency: 10 ms}\nworkload: {kind: requests, client_timeout: 500 ms}\nstop: {items: 20}\n"
 
 static struct frame *frame_of(const struct study *study)
 {

@@ -9,8 +9,10 @@
 #include "base/param_kind.h"
 #include "engine/fault.h"
 #include "protocols/protocol.h"
+#include "protocols/questions.h"
 #include "scenarios/number_keys.h"
 #include "scenarios/parts.h"
+#include "scenarios/repetitions.h"
 #include "scenarios/run_length.h"
 #include "scenarios/scenario.h"
 #include "tables/csv.h"
@@ -34,6 +36,7 @@
 #define RECOVERY_FRACTION 0.2   /* and by this fraction of its time, since random arrivals may come early */
 #define RECURRENCES 5           /* mean times between recurring faults; 99 % of the runs then have one */
 #define SLOW_ITEMS_MIN 10
+#define SLOW_DELAYS 40 /* twice as many as the slowest protocols need for a request */
 #define DEFAULT_TIME_S sim_time_to_s(STOP_TIME_DEFAULT_NS)
 
 /* In seconds, or per second. NaN: the scenario has no such key. */
@@ -216,6 +219,16 @@ static void end_slow_items_by_time(struct scenario *scenario)
 	}
 }
 
+/* The latency up to which waiting clients get the time for all their requests, so that a slow but working system does not end
+ * with the verdict `limit`. */
+static double slow_request_s(const struct scenario *scenario)
+{
+	const double usual_s = SLOW_DELAYS * sim_time_to_s(scenario->shape.delay_p999_ns) +
+		2 * run_planned_wait_s(scenario);
+	const double timeouts_s = RECOVERY_TIMEOUTS * sim_time_to_s(protocol_usual_timeout_ns(&scenario->shape));
+	return scenario_may_be_disturbed(scenario) ? usual_s + timeouts_s : usual_s;
+}
+
 struct length_need length_need_of(struct scenario *scenario)
 {
 	struct length_need need = {.per_s = replay_arrivals(scenario) ? 0 : items_per_s(scenario)};
@@ -228,11 +241,7 @@ struct length_need length_need_of(struct scenario *scenario)
 		const double n_items = STEADY_REQUESTS * (double)common->clients * (double)common->outstanding;
 		scenario->stop.items = (int64_t)fmax(
 			STOP_ITEMS_DEFAULT, fmin(n_items, fmin(STEADY_ITEMS_MAX * n_bundled(scenario), 4e9)));
-		/* A request that waits for several blocks of a slow chain may take longer than the whole default time. */
-		const double wait_s = run_planned_wait_s(scenario);
-		if (STEADY_REQUESTS * wait_s > DEFAULT_TIME_S) {
-			allow_time(scenario, 2 * wait_s * ceil(STEADY_REQUESTS * (double)scenario->stop.items / n_items));
-		}
+		allow_time(scenario, slow_request_s(scenario) * ceil(STEADY_REQUESTS * (double)scenario->stop.items / n_items));
 	}
 	need.usual_s = fmin((double)scenario->stop.items / need.per_s, DEFAULT_TIME_S);
 	if (is_open_loop(scenario)) {

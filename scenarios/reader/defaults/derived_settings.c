@@ -13,6 +13,7 @@
 #include "protocols/questions.h"
 #include "scenarios/population.h"
 #include "scenarios/machines.h"
+#include "scenarios/repetitions.h"
 #include "workloads/fees.h"
 #include "workloads/prediction.h"
 #include "workloads/quorums.h"
@@ -24,7 +25,8 @@
 #include <math.h>
 #include <string.h>
 
-#define ANSWER_DELAYS 10 /* as in the default client_timeout: twice as many as PBFT needs for an answer */
+#define ANSWER_DELAYS 10             /* as in the default client_timeout: twice as many as PBFT needs for an answer */
+#define SILENCE_MIN_NS (10 * SIM_MS) /* chosen, so that an outage in a fast network costs few retransmissions */
 
 /* The place of errors about keys that the file does not have. */
 static struct place whole_scenario(const struct tree *root)
@@ -665,24 +667,28 @@ static bool has_explicit_timeout(const struct plugin_value *protocol)
 	return has;
 }
 
-/* A default client_timeout would hide an explicit, shorter timeout of the protocol, because clients learn of a new leader
- * only by asking. They then ask after a silence of half the protocol's timeout, which is also the ratio of the two defaults,
- * but not before a healthy leader could have answered. */
-static void finish_client_silence(struct scenario *scenario)
+/* Clients of Raft and PBFT send a request to the leader alone. If they then waited for the default client_timeout, this wait
+ * would decide the length of an outage and the cost of a lost message, and would hide a short timeout of the protocol. They
+ * therefore ask again once a healthy leader would have answered. Gateways see their validator's leader, so they do this only
+ * for the sake of a short timeout. */
+static void finish_client_silence(struct scenario *scenario, bool states_timeout)
 {
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
 	const void *settings = scenario->protocol.settings;
 	const struct shape *shape = &scenario->shape;
-	const sim_time timeout_ns = protocol_patience_of(protocol, settings).least_ns;
-	if (timeout_ns >= protocol_usual_timeout_ns(shape) ||
+	const bool is_short = states_timeout &&
+		protocol_patience_of(protocol, settings).least_ns < protocol_usual_timeout_ns(shape);
+	if (!scenario_may_be_disturbed(scenario) || (shape->n_clients == 0 && !is_short) ||
 		(protocol->client != CLIENT_HINTED && protocol->client != CLIENT_TO_ALL)) {
 		return;
 	}
-	const sim_time planned_ns = protocol->planned_wait_ns ? protocol->planned_wait_ns(settings) : 0;
-	const sim_time answer_ns = scale_time(ANSWER_DELAYS, sim_time_add(shape->delay_p999_ns, shape->round_ns));
-	const sim_time silence_ns = sim_time_add(timeout_ns / 2 > answer_ns ? timeout_ns / 2 : answer_ns, planned_ns);
-	if (silence_ns < ((const struct workload_common *)scenario->workload.settings)->client_timeout_ns) {
-		scenario->client_silence_ns = silence_ns;
+	/* The default timeout is the same number of delays, but with a lower bound. It also covers the clients' other waits. */
+	const sim_time timeout_ns = ((const struct workload_common *)scenario->workload.settings)->client_timeout_ns;
+	const sim_time delays_ns = scale_time(ANSWER_DELAYS, sim_time_add(shape->delay_p999_ns, shape->round_ns));
+	const sim_time answer_ns = sim_time_add(delays_ns, is_short ? 0 : shape->bulk_ns);
+	if (answer_ns < shape->client_timeout_ns && timeout_ns != SIM_NEVER) {
+		const sim_time silence_ns = answer_ns + timeout_ns - shape->client_timeout_ns;
+		scenario->client_silence_ns = silence_ns > SILENCE_MIN_NS ? silence_ns : SILENCE_MIN_NS;
 	}
 }
 
@@ -738,9 +744,7 @@ bool finish_point(struct reader *reader, const struct tree *root, struct scenari
 	if (protocol) {
 		if (network && workload && waits) {
 			lengthen_client_timeout(scenario);
-			if (states_timeout) {
-				finish_client_silence(scenario);
-			}
+			finish_client_silence(scenario, states_timeout);
 			spare_slow_links(scenario);
 		}
 		if (workload) {

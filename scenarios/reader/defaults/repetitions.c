@@ -81,3 +81,8 @@ bool scenario_loses_at_random(const struct scenario *scenario)
 	}
 	return loses;
 }
+
+bool scenario_may_be_disturbed(const struct scenario *scenario)
+{
+	return scenario->faults.n + scenario->attacks.n > 0 || scenario->network.loss > 0;
+}

@@ -166,7 +166,7 @@ TEST(test_false_acknowledgements)
 					   "  - {kind: crash, nodes: leader, from: 1 s, until: 3 s}\n";
 	unsigned n_unsafe = 0;
 	for (int liars = 0; liars < 2; liars++) {
-		for (unsigned seed = 1; seed <= 20; seed++) {
+		for (unsigned seed = 1; seed <= 60; seed++) {
 			struct outcome *outcome = run_text(
 				"seed: %u\nvalidators: 4\nstop: {items: 100}\nprotocol: {kind: raft, retransmit: off}\n"
 				"network: {latency: {kind: uniform, min: 5 ms, max: 15 ms}}\nworkload: " REQUESTS "\nattacks: %s\n%s",

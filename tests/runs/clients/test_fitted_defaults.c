@@ -29,14 +29,54 @@ TEST(the_default_batch_holds_the_load)
 	}
 }
 
-/* The client asks after half of the view timeout, and the backups then wait for all of it: 120 ms, and a few delays. */
+/* The client asks after ten delays, and the backups then wait for the view timeout: 90 ms, and a few delays. */
 TEST(a_short_view_timeout_shows_in_the_outage)
 {
 	static const char *const text =
 		"validators: 4\nprotocol: {kind: pbft, view_timeout: 80 ms}\nnetwork: {latency: 1 ms}\nstop: {time: 2 s}\n"
 		"workload: {kind: requests, clients: 1, client_timeout: %s}\nfaults: [{kind: crash, nodes: leader, from: 0.5 s}]\n";
-	assert_run(run_text(text, "auto"), "completed", "outage_max_s = .13 +- .01");
+	assert_run(run_text(text, "auto"), "completed", "outage_max_s = .095 +- .005");
 	assert_run(run_text(text, "500 ms"), "completed", "outage_max_s = .59 +- .01");
+}
+
+/* With the default timeouts, the backups hear of the request after 11 delays, and change the view after 1 s and two more
+ * delays. The request then takes three more. */
+TEST(the_client_adds_little_to_the_outage_of_pbft)
+{
+	assert_run(run_text("validators: 4\nprotocol: pbft\nworkload: requests\nstop: {time: 3 s}\n"
+						"faults: [{kind: crash, nodes: leader, from: 1 s}]\n"),
+		"completed", "outage_max_s = 1.16 +- .011");
+}
+
+/* The client asks every ten delays, and needs six more for the hint and the request. */
+TEST(a_client_finds_the_new_leader_of_raft_soon_after_its_election)
+{
+	for (unsigned seed = 1; seed <= 10; seed++) {
+		struct outcome *outcome = run_text(
+			"seed: %u\nvalidators: 5\nprotocol: raft\nworkload: requests\nstop: {time: 6 s}\n"
+			"faults: [{kind: crash, nodes: leader, from: 1 s}]\n",
+			seed);
+		assert_true(kpi(outcome, "outage_max_s") < kpi(outcome, "election_mean_s") + .3);
+		outcome_close(outcome);
+	}
+}
+
+/* A request or its reply is lost in 1 - 0.95^2 of the attempts, and each failure costs 100 ms instead of 500 ms. */
+TEST(a_lost_request_costs_ten_delays)
+{
+	assert_run(run_text("validators: 5\nprotocol: raft\nworkload: requests\nnetwork: {loss: 0.05}\n"), "completed",
+		"latency_mean_s = .051 +- .005");
+}
+
+/* 1,000 requests take 18 and 17 minutes. */
+TEST(a_slow_system_gets_the_time_for_all_requests_of_a_waiting_client)
+{
+	static const char *const causes[] = {"protocol: hotstuff\nnetwork: {latency: 120 ms}",
+		"protocol: pbft\nattacks: [{kind: slow-primary, nodes: [0]}]"};
+	for (size_t i = 0; i < 2; i++) {
+		assert_run(run_text("validators: 4\nworkload: requests\n%s\n", causes[i]), "completed",
+			"decided = 1000, simulated_s > 900");
+	}
 }
 
 /* The followers elect a leader within 120 ms, and the client asks at least every 50 ms. */
