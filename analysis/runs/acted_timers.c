@@ -124,7 +124,8 @@ bool has_left_leader(const struct frame *frame, size_t row)
 /* These two timeouts make up the outage at a change of leader, however small their share of a long run is. */
 static bool has_timed_change_of_leader(const struct frame *frame, size_t row, const char *key)
 {
-	const bool may = strcmp(key, leader_timer_key(frame, row)) == 0 || strcmp(key, "workload.client_timeout") == 0;
+	const bool may = strcmp(key, leader_timer_key(frame, row)) == 0 ||
+		(strcmp(key, "workload.client_timeout") == 0 && !has_condition(frame, row, HAS_QUICK_CLIENTS));
 	return may && run_share(frame, row, key, DEED_WAITED) >= 0 && has_left_leader(frame, row);
 }
 

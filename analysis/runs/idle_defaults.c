@@ -174,10 +174,14 @@ static bool has_prolonged_waits(const struct judged_run *run)
 	return timer_has_acted(run->frame, run->row, run->key);
 }
 
-/* A run that has lost its quorum for good has a long outage too, but no timeout can end it. */
+/* A run that has lost its quorum has a long outage too. Timeouts can prolong it only after the quorum has returned. */
 static bool has_grown_timeouts(const struct judged_run *run)
 {
-	return run_share(run->frame, run->row, run->key, DEED_WAITED) >= 0 && has_left_leader(run->frame, run->row);
+	const double fault_s = number_of(run, "fault_end_s") - number_of(run, "outage_from_s");
+	const bool ends_with_fault = has_condition(run->frame, run->row, MAY_LOSE_QUORUM) &&
+		fabs(number_of(run, "outage_max_s") - fault_s) < CHANGE_MIN * fault_s;
+	return run_share(run->frame, run->row, run->key, DEED_WAITED) >= 0 && has_left_leader(run->frame, run->row) &&
+		!ends_with_fault;
 }
 
 /* After the crash of a leader, a server that times out begins an election with or without a pre-vote. */
@@ -206,6 +210,19 @@ static bool has_stalled(const struct judged_run *run)
 static bool has_hidden_outage(const struct judged_run *run)
 {
 	return !has_stalled(run) && number_of(run, "outage_max_s") > OUTAGE_MIN * number_of(run, "latency_mean_s");
+}
+
+/* The other entry on waiting clients says more about a run with an outage. */
+static bool has_limited_throughput(const struct judged_run *run)
+{
+	return !has_hidden_outage(run) && !has_stalled(run);
+}
+
+/* The length of a run decides a mean only if the run had better and worse periods. */
+static bool has_mixed_periods(const struct judged_run *run)
+{
+	const double mean_s = number_of(run, "latency_mean_s");
+	return number_of(run, "availability") < 1 || fabs(mean_s - number_of(run, "latency_p50_s")) > CHANGE_MIN * mean_s;
 }
 
 double run_server_load(const struct frame *frame, size_t row)
@@ -260,14 +277,18 @@ static const struct {
 	{"protocol.timeout_growth", has_grown_timeouts},
 	{"protocol.window", has_pipelined},
 	{"scorer", has_judged_reports},
+	{"scorer.present", has_judged_reports},
 	{"scorer.threshold", has_judged_reports},
+	{"stop.arrivals", has_mixed_periods},
 	{"stop.time", has_stalled},
 	{"workload.arrivals", has_hidden_outage},
 	{"workload.client_timeout", has_prolonged_waits}, /* older files store it, but no list of timers */
+	{DEFAULT_OF_CLIENTS, has_limited_throughput},
 	{"workload.density_sd", has_tested_models},
 	{"workload.max_error", has_shown_corruption},
 	{"workload.quorum", has_met_slow_nodes},
 	{"workload.rounds", has_ended_learning},
+	{"workload.server", has_shaped_costs},
 	{"workload.tolerance", has_compared_corruption},
 	{"workload.volumetric", has_tested_models},
 };

@@ -27,8 +27,9 @@ static const struct param params[] = {
 	{PARAM(CHOICE, "rule", struct nakamoto_settings, rule), .choices = "longest|ghost", .fallback = "longest",
 		.help = "fork-choice rule: follow the longest chain, or follow the subtree with the most blocks at each fork "
 				"(GHOST). In a tie, the branch that was seen first wins"},
-	{PARAM(INT, "confirmations", struct nakamoto_settings, confirmations), RANGE(1, 1e6), .fallback = "6",
-		.unit = "blocks", .own_default = "blocks never become final, and Bitcoin's clients usually wait for six",
+	{PARAM(INT, "confirmations", struct nakamoto_settings, confirmations), .flags = PARAM_IN_LEGEND, RANGE(1, 1e6),
+		.fallback = "6", .unit = "blocks",
+		.own_default = "blocks never become final, and Bitcoin's clients usually wait for six",
 		.help = "confirmation depth at which a block is executed and its clients are answered. The block itself is "
 				"the first confirmation"},
 	NAKAMOTO_PARAM_BATCH,

@@ -100,8 +100,8 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 }
 
 static const struct param params[] = {
-	{PARAM(INT, "degree", struct time_varying, degree), RANGE(1, 1e6), .fallback = "2", .unit = "validators",
-		.help = "number of peers to which each validator sends in a round"},
+	{PARAM(INT, "degree", struct time_varying, degree), .flags = PARAM_IN_LEGEND, RANGE(1, 1e6), .fallback = "2",
+		.unit = "validators", .help = "number of peers to which each validator sends in a round"},
 	{PARAM(BOOL, "directed", struct time_varying, is_directed), .fallback = "off",
 		.help = "whether the random graph is directed. With `off`, it is a regular graph with two-way links "
 				"(EL-Oracle in the Epidemic Learning paper). With `on`, each validator draws its own receivers "

@@ -42,7 +42,8 @@ TEST(a_timer_is_named_if_items_have_waited_for_it)
 	expect("$SYNOD run t.yaml --set 'faults=[{kind: crash, nodes: [0], from: 1 s}]' | grep timeout_growth", 1, NULL);
 	expect("$SYNOD run t.yaml --set validators=7 --set 'faults=[{kind: crash, nodes: [0, 1], from: 1 s}]'", 0,
 		"`protocol.timeout_growth` is 2");
-	expect("$SYNOD run t.yaml --set protocol=raft --set network.loss=0.08", 0, "`workload.client_timeout` is 500 ms");
+	expect("$SYNOD run t.yaml --set protocol=raft --set network.loss=0.08", 0,
+		"`workload.client_timeout` is 100 ms without");
 	expect("$SYNOD run t.yaml --set protocol=raft --set network.loss=1e-9 | grep client_timeout", 1, NULL);
 }
 
@@ -53,8 +54,8 @@ TEST(the_timers_of_all_protocols_are_named_in_one_place)
 		"validators: 5\nworkload: requests\nstop: {items: 400}\nfaults: [{kind: crash, nodes: leader, from: 1 s}]\n"
 		"sweep: {protocol: [raft, pbft, jolteon]}\n");
 	expect("COLUMNS=999 $SYNOD run t.yaml -o t.h5 --force >said && grep '^defaults' said", 0,
-		"`protocol.election_timeout` is [1 s, 2 s] for raft; `protocol.view_timeout` is 1 s for pbft and jolteon (up to ");
-	expect("cat said", 0, "`workload.client_timeout` is 500 ms for raft and pbft");
+		"results: `protocol.view_timeout` is 1 s for pbft and jolteon (up to ");
+	expect("cat said", 0, "; `protocol.election_timeout` is [1 s, 2 s] for raft");
 	expect("grep '^note.*the default' said", 1, NULL);
 	expect("$SYNOD show t.h5 --latex", 0, "is 1 s for pbft");
 	expect("$SYNOD report t.h5 -o t.html >said && grep 'is 1 s for pbft' t.html && ! grep 'spent waiting for' t.html",
@@ -122,6 +123,32 @@ TEST(a_closed_loop_says_if_it_has_one_client)
 }
 
 /* Raft's first leader is validator 0, and only a leader has anything to equivocate about. */
+/* 200 instances in flight with one request each serve 200 requests in four delays, on CPUs that could serve three times more. */
+TEST(the_watermarks_are_named_if_they_limit_idle_servers)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: {kind: pbft, batch: 1}\nnode: {like: server}\nstop: {time: 1 s}\n"
+		"workload: {kind: requests, arrivals: 10000 /s}\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml 2>&1", 0, "`watermark_window`");
+}
+
+TEST(the_length_of_a_run_is_not_named_if_no_client_notices_the_fault)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: requests\nfaults: [{kind: crash, nodes: [3], from: 1 s}]\n");
+	expect("$SYNOD run t.yaml | grep -F stop.arrivals", 1, NULL);
+}
+
+TEST(the_line_names_the_degree_of_a_graph_and_the_formula_that_damps_a_poisoning)
+{
+	write_file("t.yaml",
+		"validators: 10\nprotocol: exchange\nworkload: {kind: fltrain, rounds: 5}\nnetwork: {topology: random-regular}\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml", 0, "`network.topology.degree` is 8");
+	write_file("t.yaml",
+		"validators: 7\nprotocol: raft\nworkload: dimweight\nstop: {items: 20}\nattacks: [{kind: poisoning, count: 2}]\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml", 0, "`workload.volumetric` is on");
+}
+
 TEST(a_closed_loop_is_named_if_it_hides_an_outage)
 {
 	write_file("t.yaml",

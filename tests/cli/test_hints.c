@@ -139,8 +139,9 @@ TEST(folders_are_made_and_names_respelled)
 
 TEST(an_outage_by_the_default_client_timeout_names_it)
 {
-	expect(CRASH "--set protocol=raft", 0, "`workload.client_timeout` is 500 ms (");
-	expect(CRASH "--set protocol.view_timeout='1 s'", 0, "`workload.client_timeout` is ");
+	expect(
+		CRASH "--set protocol.view_timeout='1 s' --set network.latency=50ms", 0, "`workload.client_timeout` is 500 ms");
+	expect(CRASH "--set protocol=hotstuff 2>&1 | grep -c client_timeout", 1, "0"); /* its clients ask all validators */
 	expect(CRASH "--set protocol=raft --set workload.client_timeout='500 ms' 2>&1 | grep -c client_timeout", 1, "0");
 }
 

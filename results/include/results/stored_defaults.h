@@ -24,9 +24,10 @@
 #define MAY_LOSE_QUORUM "may-lose-quorum"
 #define AIMS_AT_TIMEOUT "aims-at-timeout" /* an attack derives its delay from the leader's timeout */
 #define HAS_GRAPH "graph"
-#define HAS_STRAGGLERS "stragglers"     /* some reports or gradients are much later than the others */
-#define HAS_SLOW_STORE "slow-store"     /* the blob store of a training delays transfers even while it is available */
-#define HAS_UNEQUAL_DATA "unequal-data" /* the nodes of a training do not get random shards of one size */
+#define HAS_QUICK_CLIENTS "quick-clients" /* they reach a new leader without waiting for their timeout */
+#define HAS_STRAGGLERS "stragglers"       /* some reports or gradients are much later than the others */
+#define HAS_SLOW_STORE "slow-store"       /* the blob store of a training delays transfers even while it is available */
+#define HAS_UNEQUAL_DATA "unequal-data"   /* the nodes of a training do not get random shards of one size */
 
 /* If messages take no CPU time by default, these settings have what they would cost on a server (lab/server_costs.h). */
 #define DEFAULT_OF_CPUS "node.like"

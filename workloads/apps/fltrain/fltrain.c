@@ -512,7 +512,7 @@ static const struct param params[] = {
 	CHOICE("compression", compression, "none|top-k|8-bit", "none",
 		"compression of gradients. top-k: a node sends only the values of largest magnitude, and adds the "
 		"rest to its next gradient; 8-bit: each value is rounded to one of 255 levels"),
-	{PARAM(REAL, "top", struct fltrain, top), .flags = PARAM_EXCLUDE_MIN, .max = 1, .fallback = "0.1",
+	{PARAM(REAL, "top", struct fltrain, top), .flags = PARAM_EXCLUDE_MIN | PARAM_IN_LEGEND, .max = 1, .fallback = "0.1",
 		.when = "compression = top-k", .help = "fraction of a gradient's values that top-k compression keeps"},
 	{PARAM(DURATION, "compute", struct fltrain, compute_ns), .max = 1e18, .fallback = "0 s",
 		.each = offsetof(struct fltrain, computes), .below = "patience * epoch",
