@@ -11,10 +11,9 @@
 #include <string.h>
 
 #define SETTINGS_MAX 64
-#define SETTING_WIDTH 24 /* longer settings have numbers */
-#define EXPLAINED 600    /* characters; a longer setting is shortened even below the table */
-#define FEW_ROWS 12      /* that many rows are never divided into several tables */
-#define MUCH_SHORTER 3   /* a table of its own has this many times fewer rows */
+#define EXPLAINED 600  /* characters; a longer setting is shortened even below the table */
+#define FEW_ROWS 12    /* that many rows are never divided into several tables */
+#define MUCH_SHORTER 3 /* a table of its own has this many times fewer rows */
 
 void text_table_column(struct text_table *table, enum text_column kind, const char *heading)
 {
@@ -70,35 +69,6 @@ void text_table_explain(FILE *out, const char *const *texts, size_t n, size_t i)
 	char *text = text_among(texts, n, i, EXPLAINED);
 	fputs(text, out);
 	free(text);
-}
-
-/* Combining accents need bytes, but no columns. */
-static bool is_long_setting(const char *text)
-{
-	return text_columns(text) > SETTING_WIDTH || strlen(text) >= TEXT_LABEL_MAX - 1;
-}
-
-bool text_table_label(char label[TEXT_LABEL_MAX], const char *text, size_t number)
-{
-	char kind[32] = "";
-	bool is_long = is_long_setting(text);
-	if (!is_long) {
-		snprintf(label, TEXT_LABEL_MAX, "%s", text);
-	} else {
-		bool named = sscanf(text, "{kind: %24[a-z0-9-]", kind) == 1;
-		const char *ending = named ? strstr(text, ".lua") : NULL;
-		if (ending != NULL) { /* a script is known by its file, if that has a short and plain name */
-			const char *end = ending + strlen(".lua"), *name = end;
-			while (isalnum((unsigned char)name[-1]) || strchr("._-", name[-1]) != NULL) {
-				name--;
-			}
-			if (end - name <= 24 && strchr(",}", *end) != NULL && strchr("/ ", name[-1]) != NULL) {
-				snprintf(kind, sizeof(kind), "%.*s", (int)(end - name), name);
-			}
-		}
-		snprintf(label, TEXT_LABEL_MAX, "%s%s(%zu)", kind, named ? " " : "", number);
-	}
-	return is_long;
 }
 
 /* A table while it is printed. Sets of settings are bits. */
@@ -394,7 +364,7 @@ static void join_values(struct layout *layout, uint64_t settings)
 				continue;
 			}
 			snprintf(joined, sizeof(joined), "%s, %s", cells[a * n_columns + k], cells[b * n_columns + k]);
-			if (is_long_setting(joined) || !are_alike(layout, settings, k, a, b)) {
+			if (text_table_is_long(joined) || !are_alike(layout, settings, k, a, b)) {
 				continue;
 			}
 			for (size_t row = 0; row < layout->n_rows; row++) {
@@ -478,7 +448,7 @@ static void leave_out_settings(struct layout *layout, struct sentence *list)
 	layout->two_lines = true;
 	for (size_t k = 0; k < n; k++) {
 		size_t own = column_width(layout, k);
-		width += (own > SETTING_WIDTH ? SETTING_WIDTH : own) + 2;
+		width += (own > TEXT_SETTING_WIDTH ? TEXT_SETTING_WIDTH : own) + 2;
 	}
 	for (size_t k = 1; k < n && width > layout->width / 2 && layout->table->rows == NULL; k++) {
 		layout->left_out |= leader_of(layout, k) < k ? UINT64_C(1) << k : 0;
@@ -513,10 +483,11 @@ static void number_settings(const struct layout *layout, uint64_t settings, stru
 		if ((settings >> c & 1) == 0 || layout->table->headings[c].kind == TEXT_NAME) {
 			continue;
 		}
-		if (first == row && text_table_label(label, *here, list->n_words + 1)) {
+		const char *const *column = (const char *const *)whole + c * layout->n_rows;
+		if (first == row && text_table_label(label, column, layout->n_rows, row, list->n_words + 1)) {
 			sentence_open(list);
 			fprintf(list->stream, "(%zu)  ", ++list->n_words);
-			text_table_explain(list->stream, (const char *const *)whole + c * layout->n_rows, layout->n_rows, row);
+			text_table_explain(list->stream, column, layout->n_rows, row);
 			fputc('\n', list->stream);
 		}
 		free(*here);

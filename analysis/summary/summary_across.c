@@ -144,16 +144,18 @@ struct wide_column {
 	size_t kpi, first; /* a column and a row of the long table */
 };
 
-/* Says what the column with this number stands for, which begins with the entry `first`. */
-static void explain_column(const struct crossing *crossing, size_t number, size_t first)
+/* Writes the label of the column that begins with the entry `first`. If it needs the number, a remark explains it. */
+static void label_column(const struct crossing *crossing, size_t number, size_t first, char label[TEXT_LABEL_MAX])
 {
 	char **names = memory_zeroed(crossing->n, sizeof(*names));
 	for (size_t i = 0; i < crossing->n; i++) {
 		names[i] = name_column(crossing, crossing->entries[i].column);
 	}
-	fprintf(crossing->remarks, "Column (%zu) is ", number);
-	text_table_explain(crossing->remarks, (const char *const *)names, crossing->n, first);
-	fputs(".\n", crossing->remarks);
+	if (text_table_label(label, (const char *const *)names, crossing->n, first, number)) {
+		fprintf(crossing->remarks, "Column (%zu) is ", number);
+		text_table_explain(crossing->remarks, (const char *const *)names, crossing->n, first);
+		fputs(".\n", crossing->remarks);
+	}
 	for (size_t i = 0; i < crossing->n; i++) {
 		free(names[i]);
 	}
@@ -173,9 +175,7 @@ static void add_column(
 			table, is_number ? PHRASE("%s by %s", headings[kpi].text, headings[key].text) : headings[kpi].text, name);
 		return;
 	}
-	if (text_table_label(label, name, number)) {
-		explain_column(crossing, number, first);
-	}
+	label_column(crossing, number, first, label);
 	text_table_column_under(table, headings[kpi].text, label);
 }
 

@@ -56,10 +56,19 @@ TEST(tables_fit_and_print_nothing_twice)
 		/* long headings of settings take two lines where this saves a part */
 		{21, "=attacks.0.count|#x|#y", "1|123|1234|2|321|4321",
 			"attacks.0.\ncount         x     y\n1           123  1234\n2           321  4321\n"},
-		/* long settings have numbers */
+		/* a long map with one or two entries keeps them */
 		{60, "=protocol|#x", "{kind: pbft, batch: 64, window: 4}|1|{kind: pbft, batch: 1, window: 4}|2|raft|3",
-			"protocol  x\npbft (1)  1\npbft (2)  2\nraft      3\n\n(1)  {kind: pbft, batch: 64, window: 4}\n"
-			"(2)  {kind: pbft, batch: 1, window: 4}\n"},
+			"protocol                     x\npbft {batch: 64, window: 4}  1\npbft {batch: 1, window: 4}   2\nraft                         3\n"},
+		/* a map with more entries shows those that differ, and needs its number for the rest */
+		{60, "=p|#x",
+			"{kind: k, a: [1, 2], b: 2, c: 3}|1|{kind: k, a: [1, 3], b: 2, c: 3}|2|{kind: m, a: 1, b: 2, c: 3}|3",
+			"p                  x\nk {a: [1, 2]} (1)  1\nk {a: [1, 3]} (2)  2\nm (3)              3\n\n(1)  {kind: k, a: [1, 2], b: 2, c: 3}\n"
+			"(2)  {kind: k, a: [1, 3], b: 2, c: 3}\n(3)  {kind: m, a: 1, b: 2, c: 3}\n"},
+		{60, "=a|#x", "[{slow-primary, nodes: [0]}]|1|none|2",
+			"a     x\n(1)   1\nnone  2\n\n(1)  [{slow-primary, nodes: [0]}]\n"},
+		/* a list of one map is treated like that map */
+		{60, "=attacks|#x", "[{kind: sign-flip, count: 2}]|1|[]|2",
+			"attacks               x\nsign-flip {count: 2}  1\n[]                    2\n"},
 	};
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		char *text = printed(rows[i].headings, rows[i].cells, rows[i].width);

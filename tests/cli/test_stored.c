@@ -135,9 +135,9 @@ TEST(the_summary_needs_only_the_result)
 		"$SYNOD run gone.yaml -q -o gone.h5 | sed '/^note:\\|^results:/,$d' | grep . >table && rm gone.csv gone.yaml && "
 		"$SYNOD show gone.h5 --summary | sed '/^note:/,$d' | grep . | diff - table",
 		0, NULL);
-	/* Only programs see a written default. */
-	expect("$SYNOD stats gone.h5 --kpi mae >>table && ! grep 'batch: 400' table && cat table", 0,
-		"{kind: pbft, batch: 1}");
+	/* The written default is shown, because the sweep compares it with another value. */
+	expect(
+		"$SYNOD stats gone.h5 --kpi mae >>table && grep 'batch: 400' table && cat table", 0, "{kind: pbft, batch: 1}");
 	expect("$SYNOD stats gone.h5 --kpi mae --json", 0, "{kind: pbft, batch: 400}");
 	expect("$SYNOD plot gone.h5 -k panels -o gone.svg && cat gone.dat", 0, "mean latency");
 }

@@ -65,3 +65,18 @@ TEST(a_backdoor_shows_its_success)
 		"replications: 2\nsweep: {aggregator: [mean, median], scorer: [none, mad]}\n");
 	expect("COLUMNS=60 $SYNOD run t.yaml" TABLE, 0, "backdoor");
 }
+
+#define TRAINING \
+	"validators: 4\nprotocol: central\naggregator: mean\nworkload: {kind: fltrain, server: plain, rounds: 10}\n"
+
+TEST(swept_maps_show_the_values_that_differ)
+{
+	write_file("t.yaml",
+		TRAINING "sweep: {workload.shards: [equal, {kind: dirichlet, alpha: 1}, {kind: dirichlet, alpha: 0.1}]}\n");
+	expect("$SYNOD run t.yaml >out && grep -F 'dirichlet {alpha: 1}' out && ! grep -F '(1)' out && cat out", 0,
+		"dirichlet {alpha: 0.1}");
+	/* A written default is omitted if no other map of its kind sets that key. */
+	expect("$SYNOD run t.yaml --set 'sweep.workload.shards=[equal, {kind: dirichlet, alpha: 0.1}]'" TABLE
+		   " | grep alpha",
+		1, NULL);
+}

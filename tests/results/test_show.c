@@ -164,12 +164,12 @@ TEST_WITH(what_differs_is_seen, folder_setup, folder_teardown)
 	assert_non_null(file);
 	char *text = show(file);
 	assert_says(text,
-		"run  protocol  verdict\n"
-		"0    pbft (1)  completed\n"
-		"1    pbft (2)  completed\n"
-		"2    pbft (3)  completed\n"
-		"3    raft (4)  completed\n"
-		"4    none      completed\n"
+		"run  protocol                                verdict\n"
+		"0    pbft {window: 10, read_only: on} (1)    completed\n"
+		"1    pbft {window: 10, read_only: off} (2)   completed\n"
+		"2    pbft {window: 100, read_only: off} (3)  completed\n"
+		"3    raft {reads: index}                     completed\n"
+		"4    none                                    completed\n"
 		"\n"
 		"(1)  {kind: pbft, batch: 64, window: 10, read_only: on}\n");
 	free(text);

@@ -351,9 +351,10 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 		.full = request->full,
 		.listed = listed,
 		.names = memory_zeroed(grouping->n_levels, sizeof(*table.names))};
+	const char *const *names = (const char *const *)grouping->names;
 	size_t n_long = 0;
 	for (size_t level = 0; level < grouping->n_levels; level++) {
-		n_long += text_table_label(table.names[level], grouping->names[level], n_long + 1);
+		n_long += text_table_label(table.names[level], names, grouping->n_levels, level, n_long + 1);
 	}
 	char what[160];
 	snprintf(what, sizeof(what),
@@ -381,9 +382,9 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 	}
 	n_long = 0;
 	for (size_t level = 0; level < grouping->n_levels; level++) {
-		if (text_table_label(table.names[level], grouping->names[level], n_long + 1)) {
+		if (text_table_label(table.names[level], names, grouping->n_levels, level, n_long + 1)) {
 			fprintf(out, "%s(%zu)  ", n_long == 0 ? "\n" : "", n_long + 1);
-			text_table_explain(out, (const char *const *)grouping->names, grouping->n_levels, level);
+			text_table_explain(out, names, grouping->n_levels, level);
 			fputc('\n', out);
 			n_long++;
 		}

@@ -51,9 +51,13 @@ void text_table_end_row(struct text_table *table);
 void text_table_finish(struct text_table *table);
 /* Adds a real number with 5 significant digits; "-" if it is not finite. */
 void text_table_number(struct text_table *table, double value);
-/* Writes the short form of a long setting, "pbft (2)", or the text itself. Returns whether it is long. */
+#define TEXT_SETTING_WIDTH 24 /* longer settings have short forms */
 #define TEXT_LABEL_MAX 128
-bool text_table_label(char label[TEXT_LABEL_MAX], const char *text, size_t number);
+bool text_table_is_long(const char *text);
+/* Writes setting i of a column, or its short form if it is long. A map with one or two short entries becomes
+ * "dirichlet {alpha: 1}". Any other gets the number, after the one or two short entries in which it differs from the maps of
+ * its kind, if there are such: "pbft {batch: 1} (2)" or "pbft (2)". Returns whether it has used the number. */
+bool text_table_label(char label[TEXT_LABEL_MAX], const char *const *texts, size_t n, size_t i, size_t number);
 /* Prints the text that such a short form stands for. A very long one, as with a matrix, is shortened among the others. */
 void text_table_explain(FILE *out, const char *const *texts, size_t n, size_t i);
 /* Prints the table, if it has rows, and releases it. For at most some hundred rows. Returns whether its rows fit. */

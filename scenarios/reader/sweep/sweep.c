@@ -318,6 +318,7 @@ static bool read_key(struct arena *arena, const struct tree *name, const struct 
 		struct tree *own = arena_new(arena, struct tree);
 		*own = *values->values[i];
 		key->cells[i].tree = own;
+		key->cells[i].siblings = values;
 		key->cells[i].key = name->text;
 		key->cells[i].unit = "";
 	}

@@ -1,4 +1,5 @@
-/* The names of swept values for people, which omit the defaults that a map writes out. Trees are in the scenario's arena. */
+/* The names of swept values for people, which omit the defaults that a map writes out, unless the sweep varies them.
+ * Trees are in the scenario's arena. */
 #include "scenario_file.h"
 
 #include "scenarios/as_data.h"
@@ -39,17 +40,58 @@ static char *tree_spelled(const struct tree *tree)
 	return spelled;
 }
 
+static bool are_spelled_alike(const struct tree *a, const struct tree *b)
+{
+	if (a == NULL || b == NULL) {
+		return a == b;
+	}
+	char *first = tree_spelled(a), *second = tree_spelled(b);
+	const bool are = strcmp(first, second) == 0;
+	free(first);
+	free(second);
+	return are;
+}
+
+/* Does `other` set another value at the place that `value` has in `tree`, and for the same kinds of plugins? */
+static bool sets_another(const struct tree *other, const struct tree *tree, const struct tree *value)
+{
+	if (tree == value) {
+		return !are_spelled_alike(other, value);
+	}
+	const bool is_map = tree->kind == TREE_MAP;
+	if (other->kind != tree->kind || (is_map && !are_spelled_alike(tree_get(other, "kind"), tree_get(tree, "kind")))) {
+		return false;
+	}
+	for (size_t i = 0; i < tree->n; i++) {
+		const struct tree *inner = is_map ? tree_get(other, tree->keys[i]->text)
+			: i < other->n                ? other->values[i]
+										  : NULL;
+		if (inner != NULL && sets_another(inner, tree->values[i], value)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool is_compared(const struct swept_cell *cell, const struct tree *value)
+{
+	for (size_t i = 0; cell->siblings != NULL && i < cell->siblings->n; i++) {
+		if (sets_another(cell->siblings->values[i], cell->tree, value)) {
+			return true;
+		}
+	}
+	return false;
+}
+
 void swept_cell_omit(struct arena *arena, struct swept_cell *cell, const struct tree *value, const struct tree *usual)
 {
-	if (usual == NULL) {
+	if (!are_spelled_alike(value, usual)) {
 		return;
 	}
-	char *own = tree_spelled(value), *by_default = tree_spelled(usual);
-	if (strcmp(own, by_default) == 0) {
-		cell->plain = without(arena, cell->plain, value);
+	const struct tree *plain = without(arena, cell->plain, value);
+	if (plain != cell->plain && !is_compared(cell, value)) {
+		cell->plain = plain;
 	}
-	free(own);
-	free(by_default);
 }
 
 char *swept_cell_label(const struct swept_cell *cell)

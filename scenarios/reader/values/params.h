@@ -27,9 +27,11 @@ struct swept_cell {
 	int64_t integer;
 	double real;
 	const char *unit;
+	const struct tree *siblings; /* the list of all values of the key; may be NULL */
 };
 
-/* Removes a value from `plain` if the cell contains it, and if it only spells its default. */
+/* Removes a value from `plain` if the cell contains it, and if it only spells its default. The value stays if a sibling
+ * of the same kind sets another one, since the sweep then compares the two. */
 void swept_cell_omit(struct arena *arena, struct swept_cell *cell, const struct tree *value, const struct tree *usual);
 /* The value for people, which is the same for each spelling. */
 char *swept_cell_label(const struct swept_cell *cell); /* the caller frees it */
