@@ -94,6 +94,22 @@ static void note_left_out(struct source_reader *own)
 	}
 }
 
+/* A sensor that never reported would otherwise vanish from the study. */
+static void note_empty_columns(struct table_reader *reader)
+{
+	const struct csv_table *table = reader->table;
+	const char **names = arena_array(&reader->scratch, const char *, table->n_columns);
+	size_t n = 0;
+	for (size_t i = 0; i < table->n_columns; i++) {
+		names[n] = table->column_names[i];
+		n += !reader->used[i] && reader->use.columns[i].role == NULL && reader->profiles[i].content == CONTENT_EMPTY;
+	}
+	if (n > 0) {
+		reader_note(reader, "ignoring columns without any values, so they are not among the sources: %s",
+			reader_some_names(names, n).text);
+	}
+}
+
 /* Names that all differ are identifiers, unless other columns have them too. */
 static bool may_be_source(const struct table_reader *reader, size_t column, const bool *shares_names)
 {
@@ -196,6 +212,7 @@ static bool take_default_sources(struct source_reader *own)
 	}
 	reader->chooses_columns = true;
 	note_left_out(own);
+	note_empty_columns(reader);
 	note_truth_among_sources(own);
 	return true;
 }
