@@ -60,6 +60,13 @@ static double flipped_class(const struct attack_label_flip *attack, const struct
 	return attack->target != NULL ? attack->target_class : opposite_class(attack, rows, label);
 }
 
+/* A flip of all classes has no target, and shows in the accuracy. */
+static double wanted_class(const void *settings, const struct training_rows *classes, double truth)
+{
+	const struct attack_label_flip *attack = settings;
+	return attack->source == NULL && attack->target == NULL ? truth : flipped_class(attack, classes, truth);
+}
+
 static bool label_flip_poison(const void *settings, const struct poison_view *view)
 {
 	const struct attack_label_flip *attack = settings;
@@ -137,4 +144,5 @@ const struct attack attack_label_flip = {
 	.poison = label_flip_poison,
 	.knows_classes = true,
 	.fits = label_flip_fits,
+	.wanted_class = wanted_class,
 };

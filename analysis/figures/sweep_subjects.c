@@ -55,6 +55,7 @@ size_t sweep_subjects(const struct frame *frame, const char *names[SUBJECTS_MAX]
 	struct pivot points;
 	pivot_open(&points, &(struct pivot_request){frame, .keys = ALL_KEYS});
 	size_t n = add_if_measured(&points, "backdoor_success", names, 0);
+	n = n > 0 ? n : add_if_measured(&points, "flip_success", names, 0);
 	if (sweeps_threshold(frame)) {
 		const bool has_honest_rate = schema_find(frame->schema, "honest_reject_rate") >= 0; /* since version 1.5 */
 		n = add_if_measured(&points, "false_accept_rate", names, n);

@@ -69,6 +69,19 @@ TEST(a_backdoor_shows_its_success)
 #define TRAINING \
 	"validators: 4\nprotocol: central\naggregator: mean\nworkload: {kind: fltrain, server: plain, rounds: 10}\n"
 
+TEST(a_targeted_label_flip_shows_its_success)
+{
+	write_file("t.yaml", TRAINING "attacks: [{kind: label-flip, count: 1}]\nsweep: {aggregator: [mean, median]}\n");
+	expect("$SYNOD run t.yaml | grep flipped", 1, NULL);
+	expect("COLUMNS=60 $SYNOD run t.yaml --set attacks.0.source=7 --set attacks.0.target=1" TABLE, 0, "flipped %");
+}
+
+TEST(a_backdoor_in_predictors_shows_its_success)
+{
+	write_file("t.yaml", PARCELS "attacks: [{kind: backdoor, count: 2, feature: ln_density, trigger_rate: 1}]\n");
+	expect("$SYNOD run t.yaml" TABLE, 0, "backdoor %");
+}
+
 TEST(swept_maps_show_the_values_that_differ)
 {
 	write_file("t.yaml",

@@ -1,5 +1,5 @@
 /* heat: one KPI over two swept keys, with a cell for each pair of values. Other keys have their worst value.
- * Without --kpi, the success of a backdoor gets a second map. */
+ * Without --kpi, the success of a backdoor or of a targeted label flip gets a second map. */
 #include "figures/figure_job.h"
 
 #include "base/for_python.h"
@@ -394,8 +394,9 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		return FIGURE_FAILED;
 	}
 	maps[0].low_is_worse = frame_column(job->frame, kpi)->more_is_better;
-	if (request_allows_more_panels(job->request)) { /* a backdoor is designed to leave the accuracy unchanged */
+	if (request_allows_more_panels(job->request)) { /* a targeted attack is designed to leave the accuracy unchanged */
 		maps[1].kpi = job_kpi(job, "backdoor_success");
+		maps[1].kpi = maps[1].kpi != NULL ? maps[1].kpi : job_kpi(job, "flip_success");
 	}
 	const size_t n = maps[1].kpi != NULL ? 2 : 1;
 	enum figure_outcome outcome = assign_keys(maps, n, job, error) ? draw_heat(maps, n, job, error) : FIGURE_NOTHING;

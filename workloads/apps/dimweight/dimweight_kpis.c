@@ -1,5 +1,6 @@
 /* KPIs and tables of `dimweight`: bills and disputes. */
 #include "dimweight.h"
+#include "items/attack_success.h"
 #include "kpi_value.h"
 
 #include "sim/real.h"
@@ -172,7 +173,8 @@ static const struct kpi own_kpis[] = {
 	{0},
 };
 
-const struct kpi_table parcel_kpis[] = {ITEMS_KPIS, {.kpis = own_kpis, .view = VIEW_CLIENTS}, {.kpis = NULL}};
+const struct kpi_table parcel_kpis[] = {ITEMS_KPIS, {.kpis = own_kpis, .view = VIEW_CLIENTS},
+	{.kpis = items_backdoor_kpis, .view = VIEW_CLIENTS}, {.kpis = NULL}};
 
 static const struct column dispute_columns[] = {
 	COLUMN(INT, "run", "", "index of the run"),

@@ -4,9 +4,11 @@
 #include "class_labels.h"
 #include "confusion.h"
 #include "external_model.h"
+#include "items/attack_success.h"
 #include "kpi_value.h"
 
 #include "sim/real.h"
+#include "workloads/local_attack.h"
 #include "workloads/outside.h"
 
 #include <math.h>
@@ -47,6 +49,7 @@ void final_classes_report(struct outside *outside, struct fl_nodes *training, co
 	}
 	is_known = is_known && n_classes <= LABELS_MAX;
 	struct confusion all = confusion_make(is_known ? n_classes : 0, records && is_known, &scratch);
+	const struct shard_rows labels = {{.n_classes = data->n_classes}, data->occurring, data->n_occurring};
 	for (size_t i = 0; i < n && is_known; i++) {
 		struct confusion own = confusion_make(n_classes, false, &scratch);
 		for (size_t row = 0; row < n_rows; row++) {
@@ -54,6 +57,9 @@ void final_classes_report(struct outside *outside, struct fl_nodes *training, co
 						   class = (uint32_t)classes[i * n_rows + row];
 			confusion_count(&own, truth, class);
 			confusion_count(&all, truth, class);
+			if (training->adversary != NULL) {
+				training->adversary->count_flip(training->adversary, &labels.rows, truth, class, &training->flip);
+			}
 		}
 		sum += confusion_macro_f1(&own);
 	}
@@ -67,5 +73,6 @@ void final_classes_report(struct outside *outside, struct fl_nodes *training, co
 }
 
 KPI_VALUE(macro_f1, ((const struct fl_nodes *)run->application)->macro_f1);
+KPI_VALUE(flip_success, attack_success_rate(((const struct fl_nodes *)run->application)->flip));
 
-const struct kpi final_classes_kpis[] = {{MACRO_F1_KPI(macro_f1)}, {0}};
+const struct kpi final_classes_kpis[] = {{MACRO_F1_KPI(macro_f1)}, {FLIP_SUCCESS_KPI(flip_success)}, {0}};

@@ -4,7 +4,7 @@
 
 #include "nodes.h"
 
-/* Sets the training's macro-F1 to the mean of these models, and records the sum of their confusion matrices. */
+/* Sets the training's macro-F1 and the success of label flips to the means of these models, and records the sum of their confusion matrices. */
 void final_classes_report(struct outside *outside, struct fl_nodes *training, const struct version *models, uint32_t n);
 
 extern const struct kpi final_classes_kpis[];
