@@ -150,6 +150,9 @@ const struct note_declaration declared_notes[] = {
 		"the model misclassifies most samples of one class, but `accuracy` hides this because the classes are "
 		"unbalanced: the largest has {most} of the {all} samples, and the smallest {fewest}. Compare `macro_f1` and "
 		"`accuracy_worst` instead"),
+	ON_RUN("unaudited-drift", HIGH, "noticed alarm_delay_s",
+		"the monitor missed the drift, because it compares the predictions only with the decisions, which drift "
+		"with them. To let it compare the decisions with true values, set `audit.share`, for example to 0.2"),
 	ON_RUN("few-rows", NORMAL, "",
 		"there are too few training samples to divide among the nodes. The data are therefore split into single "
 		"samples, and some nodes train on the same sample. Use more data or fewer nodes"),

@@ -82,6 +82,24 @@ TEST(a_backdoor_in_predictors_shows_its_success)
 	expect("$SYNOD run t.yaml" TABLE, 0, "backdoor %");
 }
 
+TEST(a_monitor_shows_its_results_on_every_workload)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: none\nworkload: readings\nstop: {items: 80}\nmonitor: cusum\n"
+		"attacks: [{kind: targeted, count: 1, offset: 5, from: 60 s}]\n");
+	expect("COLUMNS=200 $SYNOD run t.yaml" TABLE " | grep 'noticed.*false alarms/1000 items'", 0, NULL);
+}
+
+TEST(a_drift_that_only_audits_reveal_is_explained)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: none\nworkload: dimweight\nstop: {items: 200}\nmonitor: page-hinkley\n"
+		"predictor: {kind: linear, drift: {kind: jump, from: 1 s}}\n");
+	expect("$SYNOD run t.yaml", 0, "set `audit.share`");
+	expect("$SYNOD run t.yaml --set 'audit={share: 1, delay: 0 s}' | grep 'missed the drift'", 1, NULL);
+	expect("$SYNOD run t.yaml --set predictor.drift.size=0 | grep 'missed the drift'", 1, NULL);
+}
+
 TEST(swept_maps_show_the_values_that_differ)
 {
 	write_file("t.yaml",

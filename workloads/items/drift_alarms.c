@@ -6,6 +6,7 @@
 
 #include "results/kpi.h"
 #include "workloads/monitor.h"
+#include "workloads/outside.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -39,7 +40,8 @@ void alarms_start(struct outside *outside, struct items_outside *items)
 		.monitoring = monitoring, .drifts_from = SIM_NEVER, .counts = {.table = ITEMS_ALARMS, .delay_ns = SIM_NEVER}};
 	const struct drift *drift = predictor == NULL ? NULL : (const void *)predictor->drift.plugin; /* its first member */
 	if (drift != NULL && drift->shift != NULL) {
-		items->alarms->drifts_from = ((const struct drift_settings *)predictor->drift.settings)->from_ns;
+		const struct drift_settings *settings = predictor->drift.settings;
+		items->alarms->drifts_from = settings->size != 0 || settings->rate != 0 ? settings->from_ns : SIM_NEVER;
 	}
 }
 
@@ -66,17 +68,15 @@ static void submit_audit(struct outside *outside, const struct audit *audit, uin
 	outside_submit(outside, OUTSIDE_NO_ITEM, &command);
 }
 
-/* A truth that comes before the decision is of no use to a monitor. Rules get it after the decision. */
+/* A truth that comes before the decision waits for it: a monitor compares the two, and no rule may decide with the truth. */
 void alarms_audited(struct outside *outside, const struct items_outside *items, uint32_t number)
 {
 	struct audit *audit = &items->alarms->audits[number];
 	uint32_t client = outside_client(outside, audit->item);
 	if (!outside_is_settled(outside, audit->item)) {
-		audit->waits = items->rules != NULL;
-	} else if (outside_alive(outside, client)) {
-		submit_audit(outside, audit, client);
-	} else if (items->rules != NULL) {
-		submit_audit(outside, audit, outside_gateway(outside, client));
+		audit->waits = true;
+	} else {
+		submit_audit(outside, audit, outside_alive(outside, client) ? client : outside_gateway(outside, client));
 	}
 }
 
@@ -124,8 +124,8 @@ void alarms_closing(struct outside *outside, struct items_outside *items, const 
 {
 	if (items->rules != NULL) {
 		rules_accepted(outside, closing);
-		resume_audit(outside, items->alarms, closing->item);
 	}
+	resume_audit(outside, items->alarms, closing->item);
 	for (uint32_t i = 0; closing->alarms != NULL && i < closing->n; i++) {
 		if (closing->alarms[i]) {
 			count_alarm(outside, items, closing->item, closing->nodes[i], scores_lied_from(items, closing->nodes[i]));
@@ -157,6 +157,15 @@ static const struct items_outside *items_of_run(const struct measured *run)
 static bool has_monitor(const struct items_outside *items)
 {
 	return items->alarms != NULL && items->alarms->monitoring->monitor.plugin != NULL;
+}
+
+void alarms_report(struct outside *outside, const struct items_outside *items)
+{
+	const struct alarms *alarms = items->alarms;
+	if (has_monitor(items) && alarms->monitoring->audit_share == 0 && alarms->drifts_from < outside_now(outside) &&
+		alarms->counts.delay_ns == SIM_NEVER) {
+		outside_add_note(outside, NOTE("unaudited-drift"));
+	}
 }
 
 static double alarm_delay(const struct measured *run)

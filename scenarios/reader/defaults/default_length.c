@@ -159,6 +159,28 @@ static void outlast_plugin(struct changes *changes, const struct plugin_value *v
 	}
 }
 
+static bool hears_audits(const struct scenario *scenario)
+{
+	bool hears = false;
+	for (struct scenario_part part = {0}; scenario->monitoring.audit_share > 0 && part_next(scenario, &part);) {
+		hears |= part_has(part.kind->registry, &part.value, "reads audits");
+	}
+	return hears;
+}
+
+/* Audits show every change only after their delay. Their own beginning is a change too, if it comes late in the usual run. */
+static void outlast_audits(struct changes *changes, const struct scenario *scenario, double usual_s)
+{
+	const double delay_s = sim_time_to_s(scenario->monitoring.audit_delay_ns);
+	if (!hears_audits(scenario) || delay_s > changes->latest_s) {
+		return;
+	}
+	changes->needed_s += changes->needed_s > 0 ? delay_s : 0;
+	if (2 * delay_s > usual_s) {
+		outlast(changes, delay_s, true);
+	}
+}
+
 static double timed_length_s(const struct scenario *scenario, const struct length_need *need)
 {
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
@@ -179,6 +201,7 @@ static double timed_length_s(const struct scenario *scenario, const struct lengt
 			outlast(&changes, time_s(fault, "from") + RECURRENCES * time_s(fault, "every"), false);
 		}
 	}
+	outlast_audits(&changes, scenario, need->usual_s);
 	return changes.needed_s;
 }
 

@@ -36,6 +36,31 @@ TEST(test_what_all_see_wrong)
 	outcome_close(audited);
 }
 
+/* The decisions take several message delays, so these audits come first. An alarm needs about two audited items. */
+TEST(an_early_audit_waits_for_its_decision)
+{
+	assert_run(run_text(RUN(DRIFTS "monitor: cusum\naudit: {share: 1, delay: 0 s}\n")), "completed",
+		"noticed = 1, alarm_delay_s < .5");
+}
+
+TEST(a_drift_of_size_zero_is_no_change)
+{
+	assert_run(run_text(RUN("predictor: {kind: linear, drift: {kind: jump, from: 1 s, size: 0}}\nmonitor: cusum\n")),
+		"completed", "noticed = nan, change_from_s = nan");
+	assert_run(run_text(RUN("predictor: {kind: linear, drift: {kind: linear, from: 1 s, rate: 0}}\nmonitor: cusum\n")),
+		"completed", "noticed = nan");
+}
+
+/* The drift at 5 s is revealed from 25 s on, whereas the default 1,000 items take 10 s. */
+TEST(the_default_length_outlasts_the_audits)
+{
+#define LATE_AUDITS \
+	"validators: 4\nprotocol: none\nworkload: dimweight\nmonitor: cusum\naudit: {share: 1, delay: 20 s}\n"
+	assert_run(run_text(LATE_AUDITS "predictor: {kind: linear, drift: {kind: jump, from: 5 s}}\n"), "completed",
+		"noticed = 1, alarm_delay_s > 20, alarm_delay_s < 21");
+	assert_run(run_text(LATE_AUDITS), "completed", "simulated_s > 30");
+}
+
 #define TRAINING(more) \
 	"validators: 5\nprotocol: pbft\naggregator: median\nrecord: [alarms]\n" \
 	"workload: {kind: fltrain, quorum: n, rounds: 60, data: synthetic, rows: 300, classes: 3, rate: 0.01" more "}\n" \
