@@ -64,7 +64,8 @@ size_t sweep_subjects(const struct frame *frame, const char *names[SUBJECTS_MAX]
 	if (points.n > 1 && frame_highest(frame, "overloaded") > 0) {
 		n = add_if_measured(&points, throughput_kpi(&points), names, n);
 	}
-	n = add_if_measured(&points, traffic_kpi_of_swept_sizes(frame), names, n);
+	const bool has_uploads = frame_compresses_uploads(frame) && pivot_has_values(&points, "upload_bytes", false);
+	n = add_if_measured(&points, has_uploads ? "upload_bytes" : traffic_kpi_of_swept_sizes(frame), names, n);
 	pivot_close(&points);
 	return n;
 }

@@ -3,6 +3,7 @@
 
 #include "frame.h"
 #include "results/where.h"
+#include "study_keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -75,4 +76,14 @@ const char *traffic_kpi_of_swept_sizes(const struct frame *frame)
 		}
 	}
 	return NULL;
+}
+
+bool frame_compresses_uploads(const struct frame *frame)
+{
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		if (frame_setting(frame, row, "summary.compresses")[0] != '\0') {
+			return true;
+		}
+	}
+	return false;
 }

@@ -124,6 +124,8 @@ const struct fact_trait fact_traits[] = {
 		"A workload's parameter is the minibatch size, and is stored with an estimate of the computation that "
 		"each round needs."},
 	{"fits without a penalty", "A predictor has no regularisation, so it needs more training samples than features."},
+	{"compresses gradients",
+		"Nodes upload their gradients in a compressed form, so tables show the size of the uploads."},
 	{"replaces models by a formula", "With `volumetric`, some predictions do not depend on the model's output."},
 	{"trains a shared model",
 		"A scorer's parameter sets the amount of training for a read-only model. Runs with equal seeds and "

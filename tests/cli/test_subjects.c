@@ -82,6 +82,26 @@ TEST(a_backdoor_in_predictors_shows_its_success)
 	expect("$SYNOD run t.yaml" TABLE, 0, "backdoor %");
 }
 
+/* The model has 650 weights. Four nodes upload them ten times, with 4 bytes each, or a tenth of them with 8 bytes each. */
+TEST(compression_shows_the_uploads)
+{
+	write_file("t.yaml", TRAINING);
+	expect("$SYNOD run t.yaml | grep uploads", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'sweep.workload.compression=[none, top-k]'" TABLE " >table && "
+		   "grep 'uploads MB' table && grep '^none.* 0.104' table && grep '^top-k.* 0.0208' table",
+		0, NULL);
+	expect(
+		"$SYNOD run t.yaml --set workload.compression=top-k --set workload.server=replicated --set protocol=pbft" TABLE,
+		0, " 0.0208");
+}
+
+/* The model travels to the nodes for 10 ms, and their gradients return in 10 ms. The first round also waits for 10 ms more. */
+TEST(a_training_shows_the_time_per_round)
+{
+	write_file("t.yaml", TRAINING "network: {latency: 10 ms}\n");
+	expect("$SYNOD run t.yaml" TABLE " >table && grep ms/round table && ! grep latency table && cat table", 0, " 21 ");
+}
+
 TEST(a_monitor_shows_its_results_on_every_workload)
 {
 	write_file("t.yaml",

@@ -9,5 +9,7 @@ struct frame;
  * is a swept key of the type `bytes`, or such a key inside a swept map, as in `node: [{signature_size: 64 B}, ...]`. The result
  * is also NULL if the runs have no traffic. */
 const char *traffic_kpi_of_swept_sizes(const struct frame *frame);
+/* Does some run compress its gradients? The total traffic understates the saving, since it includes uncompressed data. */
+bool frame_compresses_uploads(const struct frame *frame);
 
 #endif

@@ -563,7 +563,7 @@ const struct app app_fltrain = {
 		.facts = "offers trusted data, offers values to exchange, needs shared reports if sessions > 1, "
 				 "needs shared reports if compression != none, needs shared reports if reputation = on, "
 				 "needs shared reports if weights = rows, needs shared reports if clip > 0, "
-				 "needs shared reports if population > 0",
+				 "needs shared reports if population > 0, compresses gradients if compression != none",
 		.finish = finish},
 	.value_unit = "",
 	.commands = commands,
@@ -594,5 +594,5 @@ const struct app app_fltrain = {
 	.series_cells = sessions_series_cells,
 	.planned_wait_ns = planned_wait,
 	.shown_kpis =
-		"decided,throughput_per_s,latency_mean_s,commit_mean_s,accuracy,loss,gradient_age_mean,training_s,training_bytes,served_in_time",
+		"decided,throughput_per_s,round_mean_s,commit_mean_s,accuracy,loss,gradient_age_mean,training_s,training_bytes,served_in_time",
 };
