@@ -1,6 +1,8 @@
 /* The sentences about what differs between the replications of a pivot. The caller owns the text. */
 #include "cell.h"
 
+#include "results/acted_keys.h"
+#include "runs/frame.h"
 #include "runs/labels.h"
 #include "runs/study_keys.h"
 
@@ -41,6 +43,17 @@ static bool find_chances(const struct frame *frame, size_t row, bool drawn[CHANC
 	drawn[CHANCE_DEALING] |= !draws_rows && is_set(frame_setting(frame, row, "summary.deals_rows"));
 	drawn[CHANCE_NOISE] |= frame_has_fact(frame, row, "workload", has_table ? "adds noise" : "offers predictions");
 	return has_table && !draws_rows;
+}
+
+bool cell_ignores_seed(const struct pivot *pivot, const struct pivot_cell *cell)
+{
+	const char *list = frame_acted_keys(pivot->request.frame, cell->row);
+	for (struct acted_key acted; acted_key_next(&list, &acted);) {
+		if (strcmp(acted.deed, DEED_UNUSED) == 0) {
+			return true;
+		}
+	}
+	return false;
 }
 
 /* Intervals and tests cover only what differs between replications. The latencies show whether the timing does. */

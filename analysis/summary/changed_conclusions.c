@@ -22,6 +22,9 @@ static bool is_listed(const struct acted_defaults *defaults, const char *key)
 static bool matters(const struct summary *summary, const struct summary_columns *columns, const char *deed)
 {
 	const int kpi = kpi_find(summary->kpis, deed);
+	if (strcmp(deed, DEED_UNUSED) == 0) {
+		return false;
+	}
 	return kpi < 0 || strcmp(deed, "corruption_rate") == 0 || summary_columns_have(columns, (size_t)kpi);
 }
 

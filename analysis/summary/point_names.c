@@ -25,6 +25,7 @@ struct naming {
 	size_t *level; /* by key and point: the first point with the same value */
 	bool *present; /* by point: it has a run */
 	size_t n_parts, n_unnamed;
+	bool uses_labels; /* instead of the scenario's values, which the summary of a result file does not have */
 	FILE *out;
 };
 
@@ -38,12 +39,17 @@ static struct swept_value value_of(const struct naming *naming, size_t key, size
 	return scenario_swept_value(naming->summary->file, point, key);
 }
 
+static const char *text_of(const struct naming *naming, size_t key, size_t point)
+{
+	return naming->uses_labels ? summary_label(naming->summary, point, key) : value_of(naming, key, point).text;
+}
+
 static void find_levels(struct naming *naming, size_t key)
 {
 	size_t *levels = memory_zeroed(naming->n_points, sizeof(*levels)), n = 0;
 	for (size_t p = 0; p < naming->n_points; p++) {
 		size_t i = 0;
-		while (i < n && strcmp(value_of(naming, key, levels[i]).text, value_of(naming, key, p).text) != 0) {
+		while (i < n && strcmp(text_of(naming, key, levels[i]), text_of(naming, key, p)) != 0) {
 			i++;
 		}
 		if (i == n) {
@@ -79,7 +85,7 @@ static size_t lower_end(const struct naming *naming, size_t key, const bool *use
 {
 	const struct scenario_file *file = naming->summary->file;
 	size_t least = SIZE_MAX, n_used = 0;
-	if (!scenario_swept_is_int(file, key) && !scenario_swept_is_real(file, key)) {
+	if (naming->uses_labels || (!scenario_swept_is_int(file, key) && !scenario_swept_is_real(file, key))) {
 		return SIZE_MAX;
 	}
 	for (size_t p = 0; p < naming->n_points; p++) {
@@ -101,7 +107,8 @@ static size_t lower_end(const struct naming *naming, size_t key, const bool *use
 /* "raft or pbft", "validators 7 and above". Names of protocols need no key. */
 static void print_values(const struct naming *naming, size_t key, const bool *used)
 {
-	const struct spelled spelled = key_spelled(scenario_swept_key(naming->summary->file, key));
+	const struct spelled spelled = key_spelled(
+		naming->uses_labels ? naming->summary->keys[key].name : scenario_swept_key(naming->summary->file, key));
 	const char *name = spelled.text;
 	size_t least = lower_end(naming, key, used), n = 0;
 	if (least != SIZE_MAX) {
@@ -183,8 +190,39 @@ static void name_points(struct naming *naming, const bool *set)
 	if (naming->n_unnamed > 0) {
 		fprintf(naming->out, "; %zu more point%s", naming->n_unnamed, naming->n_unnamed == 1 ? "" : "s");
 	}
-	fputs(naming->n_parts > 0 ? ": " : "", naming->out);
 	free(naming->level);
+}
+
+char *summary_name_points(const struct summary *summary, const bool *set)
+{
+	bool *present = memory_zeroed(summary->n_points, sizeof(*present));
+	for (size_t point = 0; point < summary->n_points; point++) {
+		present[point] = summary_cell(summary, point)->counts.n_runs > 0;
+	}
+	char *names;
+	size_t n_bytes;
+	FILE *out = must(open_memstream(&names, &n_bytes));
+	if (summary->n_keys > 0 && summary->n_keys <= KEYS_MAX && !summary->is_sampled) {
+		struct naming naming = {.summary = summary,
+			.n_points = summary->n_points,
+			.n_keys = summary->n_keys,
+			.present = present,
+			.uses_labels = true,
+			.out = out};
+		name_points(&naming, set);
+	}
+	fclose(out);
+	free(present);
+	return names;
+}
+
+char *summary_name_point(const struct summary *summary, size_t point)
+{
+	bool *set = memory_zeroed(summary->n_points, sizeof(*set));
+	set[point] = true;
+	char *name = summary_name_points(summary, set);
+	free(set);
+	return name;
 }
 
 static void name_noted_points(const struct summary *summary)
@@ -209,6 +247,7 @@ static void name_noted_points(const struct summary *summary)
 			cells->n_named -= set[point] ? 0 : summary_cell(summary, point)->counts.n_runs;
 		}
 		name_points(&naming, set);
+		fputs(naming.n_parts > 0 ? ": " : "", out);
 	}
 	fclose(out);
 	free(set);

@@ -1,5 +1,6 @@
 #include "sim/random.h"
 
+#include "engine/draws.h"
 #include "philox.h"
 #include "sim/real.h"
 #include "ziggurat.h"
@@ -16,8 +17,16 @@
 
 __extension__ typedef unsigned __int128 u128;
 
+static thread_local uint64_t n_draws;
+
+uint64_t random_n_draws(void)
+{
+	return n_draws;
+}
+
 void random_block(struct random_key key, uint64_t counter, uint32_t index, uint32_t domain, uint64_t out[2])
 {
+	n_draws++;
 	philox(key, counter, index, domain, out);
 }
 
@@ -47,6 +56,7 @@ uint64_t random_u64(struct random_stream *stream)
 	if (stream->n_spare == 0) {
 		philox(stream->key, stream->counter, STREAM_INDEX, 0, stream->spare);
 		stream->counter++;
+		n_draws++;
 		stream->n_spare = 2;
 	}
 	stream->n_spare--;
@@ -160,6 +170,7 @@ double random_exponential(struct random_stream *stream)
 static inline uint64_t word_at(struct random_key key, uint64_t counter, uint32_t index)
 {
 	uint64_t words[2];
+	n_draws++;
 	philox(key, counter, index / 2, 0, words);
 	return words[index % 2];
 }
@@ -288,6 +299,7 @@ static void normals_two_plain(struct random_key key, uint64_t counter, double ou
 
 void random_normals_two(struct random_key key, uint64_t counter, double out[8])
 {
+	n_draws++;
 	(HAS_VECTORS ? normals_two_avx2 : normals_two_plain)(key, counter, out);
 }
 
@@ -296,6 +308,7 @@ void random_units_from(struct random_key key, uint64_t counter, uint32_t first, 
 	for (; n > WORDS_CHUNK; n -= WORDS_CHUNK, first += WORDS_CHUNK, out += WORDS_CHUNK) {
 		random_units_from(key, counter, first, out, WORDS_CHUNK);
 	}
+	n_draws++;
 	(HAS_VECTORS ? units_avx2 : units_plain)(key, counter, first, out, n);
 }
 
@@ -304,6 +317,7 @@ void random_normals_from(struct random_key key, uint64_t counter, uint32_t first
 	for (; n > WORDS_CHUNK; n -= WORDS_CHUNK, first += WORDS_CHUNK, out += WORDS_CHUNK) {
 		random_normals_from(key, counter, first, out, WORDS_CHUNK);
 	}
+	n_draws++;
 	(HAS_VECTORS ? normals_avx2 : normals_plain)(key, counter, first, out, n);
 }
 

@@ -38,8 +38,8 @@ TEST(a_long_table_is_shortened_only_on_a_terminal)
 		"protocol: raft\nworkload: {kind: requests, clients: 1}\nstop: {items: 3}\nvalidators: 3\n"
 		"sweep: {workload.size: [100 B, 200 B, 300 B, 400 B, 500 B, 600 B, 700 B, 800 B, 900 B], "
 		"validators: [3, 4, 5, 6, 7, 8, 9]}\n");
-	expect(
-		ON_SCREEN("run s.yaml -q -o s.h5") "cat screen", 0, "the first 60 of 63 points\nall runs completed; `--long`");
+	expect(ON_SCREEN("run s.yaml -q -o s.h5") "cat screen", 0,
+		"the first 60 of 63 points\nall runs completed; no row depends on chance; `--long`");
 	expect("grep -c '^[1-9]00 B ' screen", 0, "60\n");
 	expect(ON_SCREEN("show s.h5 --summary") "cat screen", 0, "the first 60 of 63 points");
 	expect(ON_SCREEN("show s.h5 --summary --long") "grep '^900 B  *9 ' screen", 0, NULL);

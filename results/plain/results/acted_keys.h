@@ -18,6 +18,9 @@
 #define DEED_BUSY "busy"           /* of the CPU time of the busiest validator */
 #define DEED_CHOSEN "chosen" /* of the participants or reports whose fate follows from a choice that is no number */
 
+/* Only `seed` has this deed, in a run that has drawn no random number that mattered. */
+#define DEED_UNUSED "unused"
+
 struct acted_key {
 	char key[96], deed[32];
 	double share;

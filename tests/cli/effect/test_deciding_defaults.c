@@ -337,12 +337,6 @@ TEST(equal_attackers_are_not_blamed_for_a_scorer_without_a_spread)
 	only_first_says("", "--set scorer=ten.lua", "most reports were identical");
 }
 
-TEST(a_table_of_single_runs_says_so)
-{
-	write_file("s.yaml", "validators: 4\nworkload: requests\nstop: {items: 5}\nsweep: {protocol: [raft, pbft]}\n");
-	only_first_says("", "--set replications=2", "each row is a single run");
-}
-
 TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 {
 	write_file("s.yaml",

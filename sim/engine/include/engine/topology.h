@@ -55,6 +55,7 @@ struct kept_links {
 	const void *settings;
 	uint64_t seed;
 	uint32_t n_validators;
+	bool is_drawn; /* the links depend on the seed */
 };
 
 void kept_links_finish(struct kept_links *kept);

@@ -1,0 +1,84 @@
+/* Says how far chance limits a table in which each row is a single run. */
+#include "summary/summary_runs.h"
+
+#include "base/memory.h"
+
+#include <stdlib.h>
+
+/* A model that misses most samples of a class, and is far more accurate overall, has learned only some classes. Chance decides
+ * which. In 47 settings with 8 runs each on the digits, with label flips, ALIE or Dirichlet shards, the accuracy of such
+ * models had a median standard deviation of 6 percentage points, and that of the others had 1. */
+#define CLASS_MISSED .5
+#define CLASS_GAP .3
+
+static bool is_listed(const struct summary *summary, size_t point)
+{
+	return !summary_omits(summary, point) && summary_cell(summary, point)->counts.n_runs > 0;
+}
+
+static bool may_be_random(const struct summary *summary, size_t point)
+{
+	return !cell_ignores_seed(&summary->cells->pivot, summary_cell(summary, point));
+}
+
+static bool has_single_runs(const struct summary *summary)
+{
+	return summary->n_replications == 1 && summary->n_points > 1 && !summary->is_sampled;
+}
+
+bool summary_is_exact(const struct summary *summary)
+{
+	bool is = has_single_runs(summary);
+	for (size_t p = 0; p < summary->n_points && is; p++) {
+		is = !is_listed(summary, p) || !may_be_random(summary, p);
+	}
+	return is;
+}
+
+static void print_unstable_models(const struct summary *summary, const struct summary_columns *columns, FILE *out)
+{
+	const int at = kpi_find(summary->kpis, "accuracy");
+	if (at < 0 || !summary_columns_have(columns, (size_t)at)) {
+		return;
+	}
+	double *accuracy = summary_means(summary, "accuracy"), *worst = summary_means(summary, "accuracy_worst");
+	double *loss = summary_means(summary, "loss");
+	bool *set = memory_zeroed(summary->n_points, sizeof(*set)), has_any = false;
+	for (size_t p = 0; p < summary->n_points; p++) {
+		set[p] = is_listed(summary, p) && !isnan(loss[p]) && worst[p] < CLASS_MISSED &&
+			accuracy[p] - worst[p] > CLASS_GAP;
+		has_any |= set[p];
+	}
+	if (has_any) {
+		char *names = summary_name_points(summary, set);
+		fprintf(out,
+			"%s%sthe model has learned only some classes, so another run can easily differ in accuracy by 5 to 10 "
+			"percentage points\n",
+			names, names[0] != '\0' ? ": " : "");
+		free(names);
+	}
+	free(set);
+	free(loss);
+	free(worst);
+	free(accuracy);
+}
+
+void summary_print_chance(const struct summary *summary, const struct summary_columns *columns, FILE *out)
+{
+	if (!has_single_runs(summary) || summary_is_exact(summary)) {
+		return;
+	}
+	bool *set = memory_zeroed(summary->n_points, sizeof(*set)), has_exact = false;
+	for (size_t p = 0; p < summary->n_points; p++) {
+		set[p] = is_listed(summary, p) && may_be_random(summary, p);
+		has_exact |= is_listed(summary, p) && !set[p];
+	}
+	char *names = has_exact ? summary_name_points(summary, set) : NULL;
+	fprintf(out,
+		"\n%s%seach row is one random run, so differences may be chance; set `replications: 20` to get confidence "
+		"intervals\n",
+		names != NULL ? names : "", names != NULL && names[0] != '\0' ? ": " : "");
+	free(names);
+	free(set);
+	print_unstable_models(summary, columns, out);
+}
