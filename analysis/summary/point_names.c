@@ -17,7 +17,8 @@
 #define PARTS_MAX 3  /* the points of further parts are only counted */
 #define VALUES_MAX 4 /* of one key; further ones are only counted */
 #define KEYS_MAX 64
-#define TEXTS_MAX 3 /* of one note */
+#define BRIEF_MAX 60 /* bytes; a longer name would hide the numbers around it */
+#define TEXTS_MAX 3  /* of one note */
 
 struct naming {
 	const struct summary *summary;
@@ -193,7 +194,8 @@ static void name_points(struct naming *naming, const bool *set)
 	free(naming->level);
 }
 
-char *summary_name_points(const struct summary *summary, const bool *set)
+/* `n_parts` gets the number of products in the name, which semicolons separate. */
+static char *name_by_labels(const struct summary *summary, const bool *set, size_t *n_parts)
 {
 	bool *present = memory_zeroed(summary->n_points, sizeof(*present));
 	for (size_t point = 0; point < summary->n_points; point++) {
@@ -210,10 +212,25 @@ char *summary_name_points(const struct summary *summary, const bool *set)
 			.uses_labels = true,
 			.out = out};
 		name_points(&naming, set);
+		*n_parts = naming.n_parts;
 	}
 	fclose(out);
 	free(present);
 	return names;
+}
+
+char *summary_name_points(const struct summary *summary, const bool *set)
+{
+	return name_by_labels(summary, set, &(size_t){0});
+}
+
+struct note_phrase summary_name_briefly(const struct summary *summary, const bool *set)
+{
+	size_t n_parts = 0;
+	char *names = name_by_labels(summary, set, &n_parts);
+	const struct note_phrase phrase = note_phrase("%s", n_parts == 1 && strlen(names) <= BRIEF_MAX ? names : "");
+	free(names);
+	return phrase;
 }
 
 char *summary_name_point(const struct summary *summary, size_t point)

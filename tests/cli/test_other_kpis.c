@@ -8,7 +8,7 @@
 TEST(a_narrow_table_loses_no_kpi_and_breaks_no_entry)
 {
 	write_file("t.yaml", PARCELS "sweep: {scorer: [none, mad]}\n");
-	expect("COLUMNS=50 $SYNOD run t.yaml --force -o t.h5", 0, " false_accept_rate 0 to 100 %;");
+	expect("COLUMNS=50 $SYNOD run t.yaml --force -o t.h5", 0, " false_accept_rate 0 to 100 %");
 	expect("$SYNOD run t.yaml " LINE " >line; $SYNOD show t.h5 --summary " LINE " | cmp - line && cat line", 0,
 		"auc 0.5 to 1");
 	expect(
@@ -31,7 +31,7 @@ TEST(a_kpi_that_repeats_another_appears_only_in_its_place)
 TEST(the_line_begins_with_the_largest_change_and_has_at_most_four)
 {
 	write_file("t.yaml", PARCELS "sweep: {aggregator: [mean, median]}\n");
-	expect("$SYNOD run t.yaml | grep '^other KPIs'", 0, "other KPIs: outside_honest 0 to 100 %;");
+	expect("$SYNOD run t.yaml | grep '^other KPIs'", 0, "other KPIs: outside_honest 0 to 100 %");
 	expect("COLUMNS=40 $SYNOD run t.yaml --set 'sweep.network.loss=[0, 0.1]' --set 'sweep.validators=[7, 10]' | "
 		   "sed -n '/^other KPIs/,/^defaults/p' | grep -o ' to ' | wc -l",
 		0, "4\n");

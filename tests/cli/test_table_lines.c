@@ -58,4 +58,29 @@ TEST(a_model_that_misses_classes_is_called_unstable)
 	says("--set workload.rounds=100", "\nworkload.shards dirichlet: the model has learned only some classes", EXACT);
 }
 
+TEST(other_kpis_omit_side_effects)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: pbft\nstop: {items: 30}\nworkload: {kind: dimweight, quorum: n}\n"
+		"attacks: [{kind: random, nodes: [0]}]\nsweep: {attacks.0.nodes: [[1], [0, 1, 2, 3]]}\n");
+	says("", "outside_honest", "led_by_attackers");
+	says("", "outside_honest", "dispute_rate");
+	says("", "outside_honest", "mae_optimal");
+	write_file("s.yaml", TRAINING "attacks: [{kind: sign-flip, count: 2}]\nsweep: {aggregator: [mean, median]}\n");
+	says("", "outside_honest", "rounds_over_bound");
+	write_file("s.yaml",
+		REQUESTS "protocol: pbft\nattacks: [{kind: slow-primary, nodes: [0]}]\nsweep: {attacks.0.nodes: [[0], [1]]}\n");
+	says("", "led_by_attackers 0 to 100 %", "no value");
+}
+
+TEST(other_kpis_name_the_worst_row_and_omit_idle_ones)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nstop: {items: 30}\nworkload: {kind: dimweight, quorum: n}\n"
+		"attacks: [{kind: random, count: 2}]\nsweep: {scorer: [none, reputation]}\n");
+	says("-o s.h5 --force", " % (worst: scorer none); attackers_flagged 100 %", "honest_flagged");
+	says("", "auc 0.5 to", "trust_entropy");
+	expect("$SYNOD show s.h5 --summary", 0, "(worst: scorer none)");
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);
