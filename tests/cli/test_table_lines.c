@@ -83,4 +83,12 @@ TEST(other_kpis_name_the_worst_row_and_omit_idle_ones)
 	expect("$SYNOD show s.h5 --summary", 0, "(worst: scorer none)");
 }
 
+TEST(a_request_in_flight_is_no_unfinished_work)
+{
+	write_file("s.yaml",
+		"validators: 4\nworkload: requests\nstop: {items: 1000, time: 4.01 s}\nsweep: {protocol: [raft, pbft]}\n");
+	says("", "hit a limit", "too good");
+	says("--set 'faults=[{kind: crash, nodes: [1, 2], from: 1 s}]'", "can look too good", "no value");
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);
