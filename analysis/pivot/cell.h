@@ -38,4 +38,8 @@ struct worst_cases worst_cases_of(const struct pivot *pivot);
 /* Completes "at least, since". */
 const char *worst_cases_reason(const struct worst_cases *cases);
 
+/* Counts the cells in which the drawn attackers never led. `omits_idle`: not those whose only attack had no effect, since
+ * a note reports them. */
+size_t pivot_count_follower_attacks(const struct pivot *pivot, bool omits_idle);
+
 #endif

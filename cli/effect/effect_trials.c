@@ -81,7 +81,7 @@ struct summary *study_sweep(struct study *study, const struct scenario_file *fil
 
 bool study_has_failed(const struct study *study)
 {
-	return study->n_earlier == 0 && summary_alarm(study->base, stderr) == SUMMARY_FAILED;
+	return study->n_earlier == 0 && summary_alarm(study->base, false, stderr) == SUMMARY_FAILED;
 }
 
 static int examine(struct study *study, int (*try_all)(struct study *study))

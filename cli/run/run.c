@@ -177,6 +177,14 @@ static void read_back(void *context, const struct table_schema *schema, const st
 	}
 }
 
+/* Returns true if both outputs go to one terminal, pipe or file. */
+static bool has_joint_outputs(void)
+{
+	struct stat out, err;
+	return fstat(STDOUT_FILENO, &out) == 0 && fstat(STDERR_FILENO, &err) == 0 && out.st_dev == err.st_dev &&
+		out.st_ino == err.st_ino;
+}
+
 /* Prints important notes to stderr, after the table. Returns the exit status. */
 static int conclude(const struct summary *summary, const char *output, const struct option_values *values)
 {
@@ -188,7 +196,9 @@ static int conclude(const struct summary *summary, const char *output, const str
 		complain("standard output: %s", strerror(errno));
 		return EXIT_ENVIRONMENT;
 	}
-	enum summary_alarm alarm = summary_alarm(summary, stderr);
+	/* With --strict, the alarm explains the exit status. */
+	const bool follows_table = has_joint_outputs() && values[OPTION_STRICT].n == 0;
+	enum summary_alarm alarm = summary_alarm(summary, follows_table, stderr);
 	if (alarm != SUMMARY_FINE && output != NULL && !temporary_has(output)) {
 		fprintf(stderr, "%s`synod show ", notice_label(NOTICE_REMARK));
 		text_print_shell(stderr, output);

@@ -743,7 +743,8 @@ TEST(each_limit_gets_its_own_line)
 	write_file("limits.yaml",
 		"validators: 3\nprotocol: raft\nworkload: requests\nstop: {items: 500, time: 200 ms}\n"
 		"network: {latency: 10 ms}\nsweep: {stop.events: [10, 11, 100000]}\n");
-	expect("$SYNOD run limits.yaml -q | grep '^run '", 0, ": 10 events (the first of 2 such runs)\nrun 2 ");
+	expect("$SYNOD run limits.yaml -q | grep 'hit a limit'", 0,
+		": 10 events (the first of 2 such runs)\nstop.events 100000 hit");
 }
 
 /* An unsafe or stalled run is a result, but not one to overlook. */

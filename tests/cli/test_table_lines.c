@@ -91,4 +91,25 @@ TEST(a_request_in_flight_is_no_unfinished_work)
 	says("--set 'faults=[{kind: crash, nodes: [1, 2], from: 1 s}]'", "can look too good", "no value");
 }
 
+TEST(a_stall_is_reported_once_and_by_its_row)
+{
+	write_file("s.yaml",
+		"validators: 7\nworkload: requests\nstop: {arrivals: 3 s}\nfaults: [{kind: crash, nodes: [4, 5, 6], from: 1 s}]\n"
+		"sweep: {protocol: [raft, pbft]}\n");
+	says("-o s.h5 --force", "\npbft (--run 1) is stalled: after 1 s", "runs is stalled");
+	expect("grep -c 'too good' said", 0, "1\n");
+	expect("cat said", 0, "so the table hides them there. The median `latency_p50_all_s`");
+	expect("$SYNOD show s.h5 --summary", 0, "\npbft (--run 1) is stalled");
+	expect("$SYNOD run s.yaml -q >table", 0, "1 of 2 runs is stalled; the first is pbft (--run 1): after 1 s");
+	says("--strict", "1 of 2 runs is stalled", "no value");
+}
+
+TEST(an_idle_attacker_is_reported_once)
+{
+	write_file("s.yaml",
+		REQUESTS "protocol: pbft\nattacks: [{kind: equivocate, count: 1}]\nsweep: {attacks.0.count: [1, 2]}\n");
+	says("", "(equivocate) had no effect", "Only followers");
+	says("", "attacks.0.count 2 (--run 1) is unsafe", "(1 of 1 runs)");
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);

@@ -124,7 +124,7 @@ static void expect_study(const char *options, const char *changes, const char *c
 	snprintf(command, sizeof(command),
 		"$SYNOD new own --force --like consensus %s && "
 		"$SYNOD run own.yaml --set replications=2 --set stop.items=6 %s --no-table --force -o own.h5 >ran && "
-		"! grep '^run .* is unsafe' ran && cat ran",
+		"! grep ' is unsafe: ' ran && cat ran",
 		options, changes);
 	expect(command, 0, claim);
 	expect("$SYNOD show own.h5 --claims >said && ! grep -E 'no (run|value)' said && cat said", 0,

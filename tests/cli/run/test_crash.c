@@ -28,7 +28,7 @@ TEST(the_others_go_on)
 {
 	expect("$SYNOD run small.yaml -q -o whole.h5 && $SYNOD show whole.h5 --csv > whole.csv", 0, NULL);
 	expect(DEATHS "$PLANTED run small.yaml -q -j 1 -o a.h5", 1,
-		"synod: 4 of 12 runs failed and are excluded from all figures and means; the first is run 2: "
+		"synod: 4 of 12 runs failed and are excluded from all figures and means; the first is a run with protocol none (--run 2): "
 		"assertion n_planted > 0 (tests/cli/planted.c:");
 	expect("$SYNOD show a.h5", 0, "8 completed, 4 failed");
 	expect("$SYNOD show a.h5 --csv | grep ',failed,' > failed.csv; grep -c 'run_one' failed.csv", 1, "0");
@@ -74,7 +74,8 @@ TEST(each_assumption_may_crash)
 
 TEST(without_a_result_file_as_well)
 {
-	expect(DEATHS "$PLANTED run small.yaml -q -j 2", 1, "run 2 failed: assertion n_planted > 0 (tests/cli/planted.c:");
+	expect(
+		DEATHS "$PLANTED run small.yaml -q -j 2", 1, "(--run 2) failed: assertion n_planted > 0 (tests/cli/planted.c:");
 	/* The means of a point without deaths are the same. */
 	expect("$SYNOD run small.yaml -q --json | grep 'raft' > a.txt; test -s a.txt; "
 		   "PLANT=0=assert $PLANTED run small.yaml -q -j 2 --json | grep 'raft' | cmp - a.txt",
