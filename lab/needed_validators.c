@@ -2,6 +2,7 @@
 #include "needed_validators.h"
 
 #include "clients/clients.h"
+#include "clients/item_arrivals.h"
 #include "measure/measure.h"
 #include "membership/membership.h"
 #include "replicas/replicas.h"
@@ -17,6 +18,8 @@
 #include <math.h>
 #include <string.h>
 
+#define BUSY_NAMED .01 /* a validator that is less busy says nothing about the capacity */
+
 static double busy_share(const struct lab *lab, uint32_t validator)
 {
 	const struct spent_by spent = spent_by(lab, validator);
@@ -28,12 +31,21 @@ static bool is_voter(const struct lab *lab, uint32_t validator)
 	return validator < lab->n_fixed_voters && (!lab->members || is_member(lab, validator));
 }
 
+/* A leader that took over after the last answer has carried none of the load. Without heartbeats, this happens as soon as
+ * the load ends. */
+static uint32_t serving_leader(const struct lab *lab)
+{
+	const struct watch *watch = lab->watch;
+	const bool came_late = lab->items->n_accepted > 0 && watch->terms.led_since > lab->items->last_acceptance;
+	return came_late ? watch->terms.earlier_leader : watch->leader;
+}
+
 /* If the voters take turns, the others wait for each one that keeps up with the log. They do not wait for its models. */
 static bool leads(const struct lab *lab, uint32_t voter)
 {
 	const enum client_policy policy = lab->protocol->client;
 	if (policy == CLIENT_TO_ALL || policy == CLIENT_HINTED || policy == CLIENT_COORDINATOR) {
-		return voter == lab->watch->leader || lab->watch->leader == NODE_NONE;
+		return voter == serving_leader(lab) || serving_leader(lab) == NODE_NONE;
 	}
 	const struct spent_by spent = spent_by(lab, voter);
 	const bool runs_models = 2 * world_protocol_busy_ns(&lab->world, voter) < world_busy_ns(&lab->world, voter);
@@ -152,10 +164,12 @@ uint32_t needed_validators_report(struct lab *lab, uint32_t busiest)
 		struct note_record note = NOTE_ON("busiest_validator processor_busy card_busy", "bottleneck",
 			PHRASE("validator %u is the busiest, but it does not limit", busiest), "",
 			", because the others can form a quorum without it",
-			PHRASE(
-				"Its turns as leader can still add latency. To judge the spare capacity, look at validator %u instead. "
-				"It is needed for a quorum, and is busy %.0f %% of the time",
-				needed, 100 * busy_share(lab, needed)));
+			PHRASE("Its turns as leader can still add latency%s",
+				busy_share(lab, needed) < BUSY_NAMED
+					? ""
+					: PHRASE(". To judge the spare capacity, look at validator %u instead. "
+							 "It is needed for a quorum, and is busy %.0f %% of the time",
+						  needed, 100 * busy_share(lab, needed))));
 		const size_t at = strlen(note.words);
 		snprintf(note.words + at, sizeof(note.words) - at, NEEDED_LOAD_WORD "%u,%.4f,%.4f", needed,
 			spent.processor_share, spent.card_share);

@@ -133,18 +133,16 @@ const struct note_declaration declared_notes[] = {
 	/* Training. */
 	ON_RUN("diverged", HIGH, "loss",
 		"training diverged: the final `loss` is more than ten times the loss of the untrained model, so the model is "
-		"unusable. Unless an attack is the cause, lower the learning rate (`workload.rate`)"),
+		"unusable"),
 	ON_RUN("gave-up", HIGH, "accuracy loss rounds",
 		"training stopped early, because in three consecutive rounds too few usable updates reached the aggregator "
 		"before the timeout. `accuracy` and `loss` therefore describe an unfinished model. If the updates were "
 		"merely late, raise the timeout (`workload.patience`)"),
 	ON_RUN("below-constant", HIGH, NULL,
-		"without any attacker, the model {is_worse} than always predicting {constant}, so it is a poor baseline "
-		"for judging attacks and defences. To improve it, {advice}",
+		"without any attacker, the model {is_worse} than always predicting {constant}. To improve it, {advice}",
 		.variant = "constant"),
 	ON_RUN("loss-rose", HIGH, "accuracy loss",
-		"without any attacker, the final `loss` is above that of the untrained model, so this run is a poor "
-		"baseline for judging attacks and defences. To improve it, {advice}",
+		"without any attacker, the final `loss` is above that of the untrained model. To improve it, {advice}",
 		.variant = "advice"),
 	ON_RUN("unbalanced-classes", HIGH, "accuracy",
 		"the model misclassifies most samples of one class, but `accuracy` hides this because the classes are "

@@ -28,6 +28,7 @@ struct terms {
 	uint64_t n_called;
 	uint64_t n_led, n_changes; /* changes: terms that replaced a failed leader */
 	sim_time led_since;        /* when the latest leader began */
+	uint32_t earlier_leader;   /* the last leader before the present one under which a client got an answer */
 	uint64_t n_elections;
 	uint64_t n_split; /* of those that are not kept */
 	/* The first leader that was elected during the lease of another server (leases.c). elected_at 0: none. */

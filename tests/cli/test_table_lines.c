@@ -112,4 +112,33 @@ TEST(an_idle_attacker_is_reported_once)
 	says("", "attacks.0.count 2 (--run 1) is unsafe", "(1 of 1 runs)");
 }
 
+TEST(an_idle_validator_is_no_measure_of_the_capacity)
+{
+	write_file("s.yaml", REQUESTS "protocol: pbft\nfaults: [{kind: slow-node, nodes: [3], delay: 5 ms}]\n");
+	says("--set stop.items=300", "validator 3 is the busiest, but it does not limit", "busy 0 %");
+}
+
+TEST(a_slow_leader_without_heartbeats_is_the_limit)
+{
+	write_file("s.yaml",
+		REQUESTS "protocol: {kind: raft, heartbeat: off}\nfaults: [{kind: slow-node, nodes: [0], delay: 20 ms}]\n");
+	says("--set stop.items=1000", "the one at validator 0 is", "without it");
+}
+
+/* Receiving and answering a request takes the leader 1 ms, so it serves 1000 per second at any load. */
+TEST(a_throughput_at_the_capacity_is_no_congestion)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nnode: {send: 600 us, receive: 400 us}\nstop: {arrivals: 2 s}\n"
+		"workload: {kind: requests, client_timeout: off, arrivals: {kind: poisson, rate: 2100 /s}}\n");
+	says("", "the CPUs limit the throughput", "congestion");
+}
+
+TEST(notes_on_training_advise_only_what_fits)
+{
+	write_file("s.yaml", TRAINING "aggregator: mean\n");
+	says("--set 'attacks=[{kind: sign-flip, count: 1, factor: 100}]'", "training diverged", "learning rate");
+	says("--set workload.rate=1000", "lower the learning rate", "judging attacks");
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);
