@@ -271,12 +271,13 @@ void items_add_one(struct lab *lab)
 /* The pause between an answer and the client's next request in a closed loop, in ns (`slotted` in protocol.h). */
 static sim_time pause_ns(struct lab *lab, uint32_t item)
 {
-	if (!lab->protocol->slotted) {
+	const struct protocol *protocol = lab->protocol;
+	const sim_time most_ns = protocol->slotted ? protocol->planned_wait_ns(lab->scenario->protocol.settings) : 0;
+	if (most_ns == 0) {
 		return 0;
 	}
 	const struct random_key key = random_key_make(lab->world.seed, RANDOM_ARRIVALS, 1);
-	return (sim_time)(random_unit_at(key, item, 0) *
-		(double)lab->protocol->planned_wait_ns(lab->scenario->protocol.settings));
+	return (sim_time)(random_unit_at(key, item, 0) * (double)most_ns);
 }
 
 void items_accepted(struct lab *lab, uint32_t index)
