@@ -66,6 +66,23 @@ static bool changes(struct pivot *points, const char *kpi)
 		!(cell_difference(lowest, highest).low <= 0);
 }
 
+/* A stalled run shows no latency. */
+static bool hides_outage(const struct frame *frame, size_t row)
+{
+	return run_number(frame, row, "outage_max_s") > OUTAGE_MIN * run_number(frame, row, "latency_mean_s") &&
+		frame_ending(frame, row).verdict != VERDICT_STALLED;
+}
+
+static bool has_run_that_hides_outage(const struct frame *frame)
+{
+	const bool may = frame_highest(frame, "outage_max_s") > OUTAGE_MIN * frame_lowest(frame, "latency_mean_s");
+	bool has = false;
+	for (size_t row = 0; row < frame->n_rows && may && !has; row++) {
+		has = hides_outage(frame, row) && frame_setting(frame, row, DEFAULT_VALUES ".workload.arrivals")[0] != '\0';
+	}
+	return has;
+}
+
 struct study_aims study_aims_of(const struct frame *frame)
 {
 	struct pivot points;
@@ -80,6 +97,7 @@ struct study_aims study_aims_of(const struct frame *frame)
 		.compares_costs = sweeps(frame, "protocol") || (sweeps(frame, "validators") && !compares_errors) ||
 			sweeps(frame, "workload.arrivals") || sweeps(frame, "workload.clients"),
 		.shows_corruption = !settings_tolerances_differ(frame->settings),
+		.hides_outage = has_run_that_hides_outage(frame),
 	};
 	pivot_close(&points);
 	return aims;
@@ -206,16 +224,15 @@ static bool has_stalled(const struct judged_run *run)
 	return frame_ending(run->frame, run->row).verdict == VERDICT_STALLED;
 }
 
-/* A stalled run shows no latency. */
 static bool has_hidden_outage(const struct judged_run *run)
 {
-	return !has_stalled(run) && number_of(run, "outage_max_s") > OUTAGE_MIN * number_of(run, "latency_mean_s");
+	return hides_outage(run->frame, run->row);
 }
 
-/* The other entry on waiting clients says more about a run with an outage. */
+/* In a study with an outage, the other entry on waiting clients says more. */
 static bool has_limited_throughput(const struct judged_run *run)
 {
-	return !has_hidden_outage(run) && !has_stalled(run);
+	return !run->aims->hides_outage && !has_stalled(run);
 }
 
 /* The length of a run decides a mean only if the run had better and worse periods. */

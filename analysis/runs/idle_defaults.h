@@ -9,6 +9,7 @@
 struct study_aims {
 	bool compares_errors, compares_models, compares_costs;
 	bool shows_corruption; /* if the runs have this KPI */
+	bool hides_outage;     /* the latencies of waiting clients hardly show an outage */
 };
 
 /* NaN: the file lacks the KPI. */
