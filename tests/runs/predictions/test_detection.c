@@ -171,3 +171,13 @@ TEST(an_undetected_attacker_counts_until_its_last_lie)
 						"attacks: [{kind: targeted, nodes: [3], offset: 1e9}, {kind: alie, nodes: [5], z: 0}]\n"),
 		"completed", "detection_items = 6.5, detection_s = 5.5 +- 0.01");
 }
+
+/* Four honest reports outvote three identities, in whichever order the leader's own ones arrive. */
+TEST(fake_identities_do_not_take_the_places_of_honest_reports)
+{
+	assert_run(
+		run_text("validators: 5\nprotocol: pbft\nworkload: {kind: dimweight, identities: open}\naggregator: median\n"
+				 "stop: {items: 50}\nattacks: [{kind: targeted, nodes: [0], offset: 50, threshold: 0}, "
+				 "{kind: sybil, nodes: [0], identities: 3}]\n"),
+		"completed", "outside_honest = 0");
+}
