@@ -41,6 +41,10 @@ bool monitor_see(const struct plugin_value *value, double number, double *series
 	const struct monitor_common *common = value->settings;
 	if (series[LEARNED] < (double)common->learn) {
 		learn(series, number);
+		if (monitor
+				->needs_past) { /* in their own standard deviations, these numbers have the mean 0 and the variance 1 */
+			monitor->see(value->settings, (int64_t)series[LEARNED] % 2 == 0 ? 1 : -1, series + OWN);
+		}
 		return false;
 	}
 	double by = number - series[MEAN], sd = sqrt(series[SQUARES] / (series[LEARNED] - 1));
@@ -201,6 +205,7 @@ static const struct monitor page_hinkley = {
 		.facts = "assumes a steady level"},
 	.size = 6,
 	.see = page_hinkley_see,
+	.needs_past = true,
 };
 
 static const struct monitor cusum = {
@@ -218,6 +223,7 @@ static const struct monitor adwin = {
 				   "window differ significantly"},
 	.size = sizeof(struct window) / sizeof(double),
 	.see = adwin_see,
+	.needs_past = true,
 };
 
 const struct plugin *const builtin_monitors[] = {&page_hinkley.plugin, &cusum.plugin, &adwin.plugin, NULL};

@@ -98,3 +98,16 @@ TEST(test_undone)
 						"monitor: page-hinkley\naudit: {share: 0.5, delay: 1 s}\n"),
 		"completed", "");
 }
+
+/* The shift of five standard deviations begins only ten items after the monitor has learned the normal level. */
+TEST(each_monitor_notices_a_shift_soon_after_its_learning)
+{
+	static const char *const monitors[] = {"cusum", "page-hinkley", "adwin"};
+	for (size_t i = 0; i < 3; i++) {
+		assert_run(
+			run_text("validators: 7\nprotocol: central\nworkload: {kind: readings, data: {kind: walk, noise: 0.2}}\n"
+					 "attacks: [{kind: targeted, count: 2, offset: 1, from: 60 s}]\nstop: {items: 200}\nmonitor: %s\n",
+				monitors[i]),
+			"completed", "noticed = 1");
+	}
+}

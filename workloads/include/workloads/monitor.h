@@ -24,6 +24,9 @@ struct monitor {
 	/* Processes the next number, in standard deviations from the usual mean. True: the distribution has changed. O(1),
 	 * adwin O(log n). */
 	bool (*see)(const void *settings, double deviation, double *state);
+	/* A monitor that compares new numbers with its own record of earlier ones also sees a stand-in for each number that it learns
+	 * from. Otherwise, it could not see a change that begins soon after the learning. */
+	bool needs_past;
 };
 
 /* A scenario's settings for monitors. */
