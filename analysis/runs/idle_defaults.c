@@ -294,6 +294,7 @@ static const struct {
 	{"protocol.timeout_growth", has_grown_timeouts},
 	{"protocol.window", has_pipelined},
 	{"scorer", has_judged_reports},
+	{"scorer.half_life", has_judged_reports},
 	{"scorer.present", has_judged_reports},
 	{"scorer.threshold", has_judged_reports},
 	{"stop.arrivals", has_mixed_periods},
@@ -305,7 +306,6 @@ static const struct {
 	{"workload.max_error", has_shown_corruption},
 	{"workload.quorum", has_met_slow_nodes},
 	{"workload.rounds", has_ended_learning},
-	{"workload.server", has_shaped_costs},
 	{"workload.tolerance", has_compared_corruption},
 	{"workload.volumetric", has_tested_models},
 };

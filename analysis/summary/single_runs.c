@@ -4,6 +4,7 @@
 #include "base/memory.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 /* A model that misses most samples of a class, and is far more accurate overall, has learned only some classes. Chance decides
  * which. In 47 settings with 8 runs each on the digits, with label flips, ALIE or Dirichlet shards, the accuracy of such
@@ -35,6 +36,16 @@ bool summary_is_exact(const struct summary *summary)
 	return is;
 }
 
+/* Prints nothing if the set of points is empty. */
+static void print_about(const struct summary *summary, bool *set, const char *text, FILE *out)
+{
+	if (memchr(set, true, summary->n_points) != NULL) {
+		char *names = summary_name_points(summary, set);
+		fprintf(out, "%s%s%s\n", names, names[0] != '\0' ? ": " : "", text);
+		free(names);
+	}
+}
+
 static void print_unstable_models(const struct summary *summary, const struct summary_columns *columns, FILE *out)
 {
 	const int at = kpi_find(summary->kpis, "accuracy");
@@ -43,24 +54,35 @@ static void print_unstable_models(const struct summary *summary, const struct su
 	}
 	double *accuracy = summary_means(summary, "accuracy"), *worst = summary_means(summary, "accuracy_worst");
 	double *loss = summary_means(summary, "loss");
-	bool *set = memory_zeroed(summary->n_points, sizeof(*set)), has_any = false;
+	bool *set = memory_zeroed(summary->n_points, sizeof(*set));
 	for (size_t p = 0; p < summary->n_points; p++) {
 		set[p] = is_listed(summary, p) && !isnan(loss[p]) && worst[p] < CLASS_MISSED &&
 			accuracy[p] - worst[p] > CLASS_GAP;
-		has_any |= set[p];
 	}
-	if (has_any) {
-		char *names = summary_name_points(summary, set);
-		fprintf(out,
-			"%s%sthe model has learned only some classes, so another run can easily differ in accuracy by 5 to 10 "
-			"percentage points\n",
-			names, names[0] != '\0' ? ": " : "");
-		free(names);
-	}
+	print_about(summary, set,
+		"the model has learned only some classes, so another run can easily differ in accuracy by 5 to 10 percentage points",
+		out);
 	free(set);
 	free(loss);
 	free(worst);
 	free(accuracy);
+}
+
+/* If leaders take turns, every run has such a leader. */
+static void print_drawn_leaders(const struct summary *summary, FILE *out)
+{
+	double *has_led = summary_means(summary, "drawn_attacker_led");
+	bool *set = memory_zeroed(summary->n_points, sizeof(*set));
+	for (size_t p = 0; p < summary->n_points; p++) {
+		set[p] = is_listed(summary, p) && has_led[p] > 0 &&
+			settings_get(summary->settings, p, "summary.keeps_leader")[0] != '\0';
+	}
+	print_about(summary, set,
+		"a randomly chosen attacker happened to be the leader, so another run can differ greatly; the attack's `nodes` "
+		"chooses the attackers",
+		out);
+	free(set);
+	free(has_led);
 }
 
 void summary_print_chance(const struct summary *summary, const struct summary_columns *columns, FILE *out)
@@ -80,5 +102,6 @@ void summary_print_chance(const struct summary *summary, const struct summary_co
 		names != NULL ? names : "", names != NULL && names[0] != '\0' ? ": " : "");
 	free(names);
 	free(set);
+	print_drawn_leaders(summary, out);
 	print_unstable_models(summary, columns, out);
 }

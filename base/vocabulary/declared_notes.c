@@ -343,7 +343,7 @@ const struct note_declaration declared_notes[] = {
 	/* Sweeps: what limits the throughput. */
 	ON_SWEEP("free-processors", NORMAL, "throughput_per_s",
 		"messages take no CPU time{in_some_runs}, so the throughput and latency may be too optimistic. On real "
-		"servers, they would {load_the_cpus}. To use measured costs, set `node: {like: server}`"),
+		"servers, they would {load_the_cpus}, unless the leader formed larger batches. To use measured costs, set `node: {like: server}`"),
 	ON_SWEEP("congestion", HIGH, "throughput_per_s",
 		"{in_some_runs}the throughput is below half of the offered load, and may be far below the system's capacity "
 		"because of congestion. {cause}. To measure the capacity, sweep lower loads"),

@@ -142,3 +142,32 @@ TEST(notes_on_training_advise_only_what_fits)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+/* Seed 1 draws validator 0 among seven. */
+TEST(a_single_run_says_if_its_drawn_attacker_is_the_leader)
+{
+	write_file("t.yaml",
+		"validators: 7\nprotocol: pbft\nworkload: requests\nstop: {items: 20}\nattacks: [{kind: silent, count: 1}]\n"
+		"sweep: {attacks.0.count: [0, 1]}\n");
+	expect(
+		"COLUMNS=999 $SYNOD run t.yaml", 0, "attacks.0.count 1: a randomly chosen attacker happened to be the leader");
+	expect("COLUMNS=999 $SYNOD run t.yaml --set protocol=hotstuff | grep 'to be the leader'", 1, NULL);
+}
+
+/* The leader needs 0.2 ms to receive and answer a request, so it can serve 5,000 per second. Receiving 8,000 leaves time for
+ * fewer replies. */
+TEST(the_throughput_under_an_overload_is_not_called_the_capacity)
+{
+	write_file("t.yaml",
+		"validators: 3\nprotocol: raft\nnode: {receive: 100 us, send: 100 us}\nstop: {arrivals: 3 s}\n"
+		"workload: {kind: requests, arrivals: 8000 /s, client_timeout: off}\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml 2>&1", 0, "under this overload is below the capacity");
+}
+
+TEST(the_line_says_that_the_median_resists_without_a_scorer)
+{
+	write_file("t.yaml",
+		"validators: 7\nprotocol: raft\nworkload: dimweight\nstop: {items: 20}\nattacks: [{kind: random, count: 2}]\n"
+		"sweep: {scorer: [none, mad]}\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml", 0, "`aggregator` is median, which resists attackers");
+}
