@@ -108,9 +108,12 @@ struct timer_shares timer_shares_of(const struct frame *frame, size_t row, const
 	const bool only_ticks = strcmp(key, "protocol.heartbeat") == 0; /* during a wait for something else */
 	const double waited = run_share(frame, row, key, DEED_WAITED);
 	const bool is_idle = waited <= 0 || only_ticks || timer_is_excused(frame, row, key);
+	/* The early copies of a waiting client load a service only if it is overloaded. */
+	const bool sends_for_free = strcmp(key, "workload.client_timeout") == 0 &&
+		has_condition(frame, row, HAS_QUICK_CLIENTS) && !(run_number(frame, row, "overloaded") > 0);
 	return (struct timer_shares){
 		.waited = fmax(is_idle ? 0 : waited, wait_for_missed_proposal(frame, row, key)),
-		.sent = fmax(run_share(frame, row, key, DEED_SENT), 0),
+		.sent = sends_for_free ? 0 : fmax(run_share(frame, row, key, DEED_SENT), 0),
 		.omitted = fmax(
 			run_share(frame, row, key, strcmp(key, "workload.deadline") == 0 ? DEED_LIMITED : DEED_DISCARDED), 0),
 	};

@@ -237,11 +237,18 @@ void client_continue_search(struct lab *lab, uint32_t id)
 	client->search_at = sim_time_add(lab->world.now, client->search_pause_ns);
 }
 
+/* A client that searches, or still holds a backlog, paces its requests by its other timers. */
+static bool watches_silence(const struct lab *lab, const struct client *client)
+{
+	const enum client_policy policy = lab->clients->policy;
+	return (policy == CLIENT_HINTED || policy == CLIENT_TO_ALL) && client->search_pause_ns == 0 &&
+		client->waiting[CLIENT_HELD].n == 0 && silence_ns(lab, client) < lab->common->client_timeout_ns;
+}
+
 void client_watch_silence(struct lab *lab, uint32_t id)
 {
 	struct client *client = &lab->clients->list[id];
-	const enum client_policy policy = lab->clients->policy;
-	if (client->check_at == 0 && (policy == CLIENT_HINTED || policy == CLIENT_TO_ALL)) {
+	if (client->check_at == 0 && watches_silence(lab, client)) {
 		client->check_at = sim_time_add(lab->world.now, silence_ns(lab, client));
 		client_wake_at(lab, id, client->check_at);
 	}
@@ -261,8 +268,8 @@ void client_check_silence(struct lab *lab, uint32_t id)
 	const transaction_id oldest = client_next_outstanding(lab, id, &level, &i);
 	client->check_at = 0;
 	const bool asks_all = lab->clients->policy == CLIENT_TO_ALL;
-	if (oldest == TRANSACTION_NONE || (level > 0 && asks_all) || client->search_pause_ns > 0) {
-		return; /* all validators have the request, or the client is asking them already */
+	if (oldest == TRANSACTION_NONE || (level > 0 && asks_all) || !watches_silence(lab, client)) {
+		return; /* the usual timeouts have taken over */
 	}
 	struct transaction *asked = transaction_of(lab, oldest);
 	const sim_time since = asked->sent_at > client->answered_at ? asked->sent_at : client->answered_at;

@@ -93,10 +93,6 @@ enum default_kind scenario_default_key(
 		(number.owner != NULL && !lint_has_effect(scenario_point(file, point), number.owner, number.param))) {
 		return DEFAULT_NONE;
 	}
-	const sim_time silence_ns = scenario_point(file, point)->client_silence_ns;
-	if (strcmp(path, "workload.client_timeout") == 0 && silence_ns > 0) {
-		number.value = number.upper = (double)silence_ns; /* a client that hears nothing asks again after this time */
-	}
 	if (number.value == (double)PARAM_AUTO_VALUE || number.value < -1) {
 		spell_times_of_rule(scenario_point(file, point), &number, key);
 		return DEFAULT_RULE;

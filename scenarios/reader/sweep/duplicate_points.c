@@ -59,6 +59,9 @@ void point_content(const struct scenario *point, struct text *out)
 	if (workload->has_grace || (workload->auto_quorum && awaits != 0) || quorum_follows_members(point)) {
 		text_add(out, "auto");
 	}
+	if (point->client_silence_ns > 0) {
+		text_add(out, "auto timeout"); /* an explicit `client_timeout` is not shorter during a silence */
+	}
 	/* `aggregator.faulty: auto` differs from its number if it follows the peers, or the sources that report. */
 	const struct items_app *items = items_of((const void *)point->workload.plugin);
 	const bool has_gaps = items != NULL && items->data != NULL && items->data->has_gaps;
