@@ -164,7 +164,7 @@ uint32_t needed_validators_report(struct lab *lab, uint32_t busiest)
 		struct note_record note = NOTE_ON("busiest_validator processor_busy card_busy", "bottleneck",
 			PHRASE("validator %u is the busiest, but it does not limit", busiest), "",
 			", because the others can form a quorum without it",
-			PHRASE("Its turns as leader can still add latency%s",
+			PHRASE("It may fall ever further behind, and it adds latency if it leads%s",
 				busy_share(lab, needed) < BUSY_NAMED
 					? ""
 					: PHRASE(". To judge the spare capacity, look at validator %u instead. "

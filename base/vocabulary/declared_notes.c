@@ -327,8 +327,8 @@ const struct note_declaration declared_notes[] = {
 		"{reports} always came too late, or not at all{advice}"),
 	ON_SWEEP("too-few-to-reject", HIGH, "",
 		"{scorer} could not reject any bad value, however extreme. With {number} or fewer {reports}, even an "
-		"extreme outlier gets a score above `scorer.threshold`, and is accepted. Raise the threshold, or the number "
-		"of {reports} that a decision waits for"),
+		"extreme outlier gets a score above `scorer.threshold`, and is accepted. More {reports} help only against few "
+		"outliers, since many also inflate the spread. Raise the threshold, or use a robust scorer such as `mad`"),
 	ON_SWEEP("no-truth", HIGH, "",
 		"{part} learned nothing from audits, because no true value became known before the last decision. The "
 		"results therefore do not show its benefit. Set an `audit.share` above 0, and an `audit.delay` that is "

@@ -43,7 +43,7 @@ TEST(a_timer_is_named_if_items_have_waited_for_it)
 	expect("$SYNOD run t.yaml --set validators=7 --set 'faults=[{kind: crash, nodes: [0, 1], from: 1 s}]'", 0,
 		"`protocol.timeout_growth` is 2");
 	expect("$SYNOD run t.yaml --set protocol=raft --set network.loss=0.08", 0,
-		"`workload.client_timeout` is 100 ms without");
+		"`workload.client_timeout` is 500 ms (100 ms without");
 	expect("$SYNOD run t.yaml --set protocol=raft --set network.loss=1e-9 | grep client_timeout", 1, NULL);
 }
 
@@ -54,7 +54,7 @@ TEST(the_timers_of_all_protocols_are_named_in_one_place)
 		"validators: 5\nworkload: requests\nstop: {items: 400}\nfaults: [{kind: crash, nodes: leader, from: 1 s}]\n"
 		"sweep: {protocol: [raft, pbft, jolteon]}\n");
 	expect("COLUMNS=999 $SYNOD run t.yaml -o t.h5 --force >said && grep '^defaults' said", 0,
-		"results: `protocol.view_timeout` is 1 s for pbft and jolteon (up to ");
+		"an outage; `protocol.view_timeout` is 1 s for pbft and jolteon (up to ");
 	expect("cat said", 0, "; `protocol.election_timeout` is [1 s, 2 s] for raft");
 	expect("grep '^note.*the default' said", 1, NULL);
 	expect("$SYNOD show t.h5 --latex", 0, "is 1 s for pbft");
@@ -130,6 +130,8 @@ TEST(the_watermarks_are_named_if_they_limit_idle_servers)
 		"validators: 4\nprotocol: {kind: pbft, batch: 1}\nnode: {like: server}\nstop: {time: 1 s}\n"
 		"workload: {kind: requests, arrivals: 10000 /s}\n");
 	expect("COLUMNS=999 $SYNOD run t.yaml 2>&1", 0, "`watermark_window`");
+	expect("COLUMNS=999 $SYNOD run t.yaml --set 'node={}' --set stop.time=5s --set workload.arrivals=5000/s 2>&1", 0,
+		"`watermark_window`");
 }
 
 TEST(the_length_of_a_run_is_not_named_if_no_client_notices_the_fault)
@@ -312,7 +314,7 @@ TEST(the_defaults_of_decisions_are_named_only_if_decisions_are_tested)
 	expect("$SYNOD report t.h5 -o t.html >said && grep -c 'By default: ' t.html", 1, "0");
 	expect("$SYNOD show t.h5 --latex | grep 'By default: '", 1, NULL);
 	expect("$SYNOD run t.yaml --set 'attacks=[{kind: random, count: 1}]' | grep '^defaults'", 0,
-		"results: `aggregator` is median; `workload.tolerance` is 0.1\n");
+		"results: `aggregator` is median; `workload.tolerance` is 0.1, so a larger relative error counts as corrupted\n");
 	expect("$SYNOD run t.yaml --set 'attacks=[{kind: pgd, count: 1}]'", 0, "`workload.volumetric` is on");
 	expect("$SYNOD run t.yaml --set 'sweep.predictor=[linear, ridge]'", 0, "`workload.volumetric` is on");
 	expect(

@@ -161,7 +161,7 @@ TEST(the_throughput_under_an_overload_is_not_called_the_capacity)
 	write_file("t.yaml",
 		"validators: 3\nprotocol: raft\nnode: {receive: 100 us, send: 100 us}\nstop: {arrivals: 3 s}\n"
 		"workload: {kind: requests, arrivals: 8000 /s, client_timeout: off}\n");
-	expect("COLUMNS=999 $SYNOD run t.yaml 2>&1", 0, "under this overload is below the capacity");
+	expect("COLUMNS=999 $SYNOD run t.yaml 2>&1", 0, "can be well below or above the capacity");
 }
 
 TEST(the_line_says_that_the_median_resists_without_a_scorer)
@@ -170,4 +170,23 @@ TEST(the_line_says_that_the_median_resists_without_a_scorer)
 		"validators: 7\nprotocol: raft\nworkload: dimweight\nstop: {items: 20}\nattacks: [{kind: random, count: 2}]\n"
 		"sweep: {scorer: [none, mad]}\n");
 	expect("COLUMNS=999 $SYNOD run t.yaml", 0, "`aggregator` is median, which resists attackers");
+}
+
+TEST(fake_identities_without_a_lie_get_a_warning)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: dimweight, identities: open}\nattacks: [{kind: sybil, count: 1}]\n");
+	expect("COLUMNS=999 $SYNOD check t.yaml 2>&1", 0, "only repeats an honest prediction");
+	expect(
+		"COLUMNS=999 $SYNOD check t.yaml --set 'attacks=[{kind: random, count: 1}, {kind: sybil, nodes: same}]' 2>&1 | "
+		"grep 'only repeats'",
+		1, NULL);
+}
+
+TEST(a_sweep_of_losses_shows_the_tail_and_may_compare_the_default_timeout_with_its_number)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 200}\n"
+		"sweep: {network.loss: [0.01, 0.1], workload.client_timeout: [auto, 500 ms]}\n");
+	expect("$SYNOD run t.yaml | head -2", 0, "p99");
 }

@@ -370,6 +370,21 @@ static void warn_of_late_healing(
 	}
 }
 
+static void warn_of_honest_identities(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
+{
+	const struct tree *attacks = tree_get(root, "attacks");
+	if (attacks == NULL || scenario->attacks.n != 1 || !has_attackers(scenario, 0)) {
+		return;
+	}
+	const struct attack *attack = (const void *)scenario->attacks.values[0].plugin;
+	if (attack->echo != NULL && attack->rewrite == NULL && attack->needs == NULL) {
+		take(context, "attacks.0", attacks->place,
+			"only repeats an honest prediction under its fake identities. To falsify it, put an attack such as `targeted` "
+			"before this one, and give this one `nodes: same`");
+	}
+}
+
 static void warn_of_flat_gradient(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
@@ -480,6 +495,7 @@ void cautions_find(const struct scenario *scenario, const struct tree *root, cau
 	warn_of_late_healing(scenario, root, take, context);
 	warn_of_high_minimum(scenario, root, take, context);
 	voters_caution(scenario, root, take, context);
+	warn_of_honest_identities(scenario, root, take, context);
 	warn_of_flat_gradient(scenario, root, take, context);
 	warn_of_learned_drift(scenario, root, take, context);
 	warn_of_drifting_formula(scenario, root, take, context);
