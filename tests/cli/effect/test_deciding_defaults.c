@@ -257,7 +257,8 @@ TEST(the_election_of_raft_is_not_blamed_on_the_timeout_of_clients)
 		"validators: 5\nprotocol: raft\nnetwork: {latency: 10 ms}\nworkload: {kind: requests, arrivals: 20 /s}\n"
 		"stop: {time: 8 s}\nfaults: [{kind: crash, nodes: [0], from: 4 s}]\n");
 	only_first_says(
-		"--set 'faults=[{kind: loss, probability: 0.2, among: all}]'", "", "`workload.client_timeout` is 500 ms (");
+		"--set 'faults=[{kind: loss, probability: 0.2, among: all}]' --set workload.arrivals=2/s --set stop.time=80s",
+		"", "without any reply) (");
 }
 
 /* The items of the minority wait for the end of the cut, while election timers and deadlines expire in vain. */
@@ -439,7 +440,7 @@ TEST(the_long_legend_has_an_idle_window_but_no_idle_timer)
 	write_file("s.yaml",
 		"validators: 5\nprotocol: raft\nworkload: requests\nstop: {items: 2}\nfaults: [{kind: crash, nodes: [4]}]\n");
 	only_first_says("--long", "--long --set protocol.window=8", "`protocol.window` is auto");
-	only_first_says("--long --set 'faults.0.nodes=[0]'", "--long", "`workload.client_timeout` is 500 ms");
+	only_first_says("--long --set 'faults.0.nodes=[0]'", "--long", "`protocol.election_timeout` is");
 }
 
 TEST(the_legend_says_that_a_loss_spares_the_clients)
