@@ -502,3 +502,12 @@ TEST(long_gradients_are_aggregated_in_slices)
 		outcome_close(outcomes[1]);
 	}
 }
+
+/* Plain gradient descent at this rate reaches over 90 %, and a moving average of the gradients has the same sum. */
+TEST(worker_momentum_alone_does_not_harm_a_training)
+{
+	assert_run(
+		run_text(
+			"validators: 4\nprotocol: central\naggregator: mean\nworkload: {kind: fltrain, worker_momentum: 0.9}\n"),
+		"completed", "accuracy > .9");
+}

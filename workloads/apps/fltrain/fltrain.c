@@ -197,6 +197,9 @@ static bool finish_compute(struct fltrain *fltrain, uint32_t n_validators, const
 static bool finish(void *settings, const struct shape *shape, const char **param, char error[256])
 {
 	struct fltrain *fltrain = settings;
+	if (fltrain->optimiser == OPTIMISER_AUTO) {
+		fltrain->optimiser = fltrain->worker_momentum > 0 ? OPTIMISER_SGD : OPTIMISER_MOMENTUM;
+	}
 	struct workload_common *common = settings;
 	int64_t n = fltrain->population > 0 ? fltrain->cohort : (int64_t)shape->n_validators;
 	uint32_t n_features, n_classes;
@@ -465,9 +468,9 @@ static const struct param params[] = {
 		"later rounds are discarded. Messages can arrive early with the protocol `none` or after a fork. A "
 		"higher value may need more memory after a crash"),
 	EPOCH_PARAM(struct fltrain, epoch_ns),
-	CHOICE("optimiser", optimiser, "sgd|momentum|adam", "momentum",
+	CHOICE("optimiser", optimiser, "sgd|momentum|adam|auto", "auto",
 		"optimiser that updates the model with the aggregated gradient; `adam` needs a lower `rate`, such as "
-		"0.01"),
+		"0.01. auto: `momentum`, or `sgd` with `worker_momentum`, since both momenta together make the training oscillate"),
 	{PARAM(REAL, "rate", struct fltrain, rate), .flags = PARAM_EXCLUDE_MIN, .max = 1e6, .fallback = "0.2",
 		.help = "learning rate; the default suits `sgd` and `momentum`, and `adam` needs about 0.01"},
 	CHOICE("schedule", schedule, "constant|steps|cosine|inverse-sqrt", "constant",
