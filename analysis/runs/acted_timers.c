@@ -62,6 +62,10 @@ bool timer_is_excused(const struct frame *frame, size_t row, const char *key)
 	if (words_have("protocol.timeout_prevote protocol.timeout_precommit", key)) {
 		return run_number(frame, row, "leader_changes") == 0;
 	}
+	/* Under an overload, a request that times out waits in a queue anyway. */
+	if (strcmp(key, "workload.client_timeout") == 0) {
+		return run_number(frame, row, "overloaded") > 0 && !has_condition(frame, row, IS_DISTURBED);
+	}
 	/* One timer ends each transfer, so its wait shows the outages only if transfers take no time. */
 	if (strcmp(key, DEFAULT_OF_STORE) == 0) {
 		return has_condition(frame, row, HAS_SLOW_STORE);

@@ -415,7 +415,7 @@ TEST(the_line_names_the_transport_if_protocols_repair_losses)
 		"validators: 7\nworkload: requests\nstop: {items: 30}\nnetwork: {loss: 0.03}\n"
 		"sweep: {protocol: [raft, tendermint]}\n");
 	expect("$SYNOD run t.yaml", 0,
-		"`network.transport` is unset, so no TCP repairs the losses (for tendermint, synod adds");
+		"`network.transport` is unset, so no TCP repairs the losses, which hit the clients' messages too (for tendermint, synod adds");
 	expect("$SYNOD run t.yaml --set network.transport=tcp | grep 'is unset'", 1, NULL);
 	expect("$SYNOD run t.yaml --set network.loss=0 | grep 'is unset'", 1, NULL);
 }

@@ -190,3 +190,18 @@ TEST(a_sweep_of_losses_shows_the_tail_and_may_compare_the_default_timeout_with_i
 		"sweep: {network.loss: [0.01, 0.1], workload.client_timeout: [auto, 500 ms]}\n");
 	expect("$SYNOD run t.yaml | head -2", 0, "p99");
 }
+
+TEST(a_shift_within_the_noise_is_explained)
+{
+	write_file("t.yaml",
+		"validators: 7\nprotocol: central\nworkload: {kind: readings, data: {kind: walk, noise: 0.2}}\nstop: {items: 50}\n"
+		"aggregator: mean\nattacks: [{kind: targeted, count: 2, offset: 0.001}]\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml --kpi shift", 0, "partly due to having fewer reports");
+}
+
+TEST(the_line_names_the_clean_samples_of_fltrust_and_the_median_on_sparse_updates)
+{
+	write_file("t.yaml", "validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 30}\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml --set aggregator=fltrust", 0, "`workload.trusted_rows` is 100");
+	expect("COLUMNS=999 $SYNOD run t.yaml --set 'sweep={workload.compression: [none, top-k]}'", 0, "sparse updates");
+}

@@ -202,7 +202,8 @@ TEST(outputs_without_a_line_of_defaults_get_its_remarks_as_a_note)
 TEST(a_training_on_a_central_server_names_the_blob_store)
 {
 	write_file("s.yaml", "validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 2}\n");
-	expect("$SYNOD run s.yaml | grep '^defaults'", 0, "`workload.server` is replicated (`central` then pays");
+	expect("$SYNOD run s.yaml | grep '^defaults'", 0,
+		"`workload.server` is replicated (time and traffic include a blob store");
 	expect("$SYNOD run s.yaml --set workload.server=plain | grep -c workload.server", 1, "0");
 	expect("$SYNOD run s.yaml --set protocol=raft | grep -c workload.server", 1, "0");
 }
@@ -419,7 +420,7 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 TEST(the_legend_has_the_unstated_strengths)
 {
 	static const char line[] =
-		"\ndefaults that may affect the results: `aggregator` is median; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1; `attacks.0.z` of the alie attack is 1.5; `protocol.batch_delay` is 0 s; `protocol.pre_vote` is on, which prevents needless elections; `protocol.window` is auto, so only a busy leader batches; `workload.tolerance` is 0.1, so a larger relative error counts as corrupted; `workload.volumetric` is on, so a formula replaces the model for light parcels\n";
+		"\ndefaults that may affect the results: `aggregator` is median; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1, so lower predictions stay honest; `attacks.0.z` of the alie attack is 1.5; `protocol.batch_delay` is 0 s; `protocol.pre_vote` is on, which prevents needless elections; `protocol.window` is auto, so only a busy leader batches; `workload.tolerance` is 0.1, so a larger relative error counts as corrupted; `workload.volumetric` is on, so a formula replaces the model for light parcels\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
