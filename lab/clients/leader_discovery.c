@@ -256,7 +256,8 @@ void client_watch_silence(struct lab *lab, uint32_t id)
 
 /* If a client hears nothing at all, it sends its oldest request again, long before that request times out. A shorter timeout
  * for all requests would instead multiply the load of a leader that is merely overloaded. Like the protocols' repetitions, this
- * begins only once something can have been lost, so that a fault changes nothing before it acts. */
+ * begins only once something can have been lost, so that a fault changes nothing before it acts. Nor is a copy sent while a
+ * validator is busy, since the silence may then be due to its queue. A real client would learn this from its connection. */
 void client_check_silence(struct lab *lab, uint32_t id)
 {
 	struct client *client = &lab->clients->list[id];
@@ -280,7 +281,7 @@ void client_check_silence(struct lab *lab, uint32_t id)
 	client->check_at = sim_time_add(lab->world.now, silence_ns(lab, client));
 	const struct network_settings *network = &lab->scenario->network;
 	const bool may_help = has_been_disturbed(lab) || (network->loss > 0 && network->transport.plugin == NULL);
-	if (!may_help || (asked->unordered && lab->clients->reads == READS_ALL)) {
+	if (!may_help || world_has_backlog(&lab->world) || (asked->unordered && lab->clients->reads == READS_ALL)) {
 		return;
 	}
 	client_timer_acts(lab, CLIENT_SILENCE, lab->world.now - since);

@@ -18,11 +18,14 @@ static bool may_draw_elsewhere(const struct lab *lab)
 }
 
 /* Raft draws a timeout whenever it restarts its election timer. These draws decide nothing if the timer never expired, and
- * if no outage was long enough for the shortest possible timeout. */
+ * if no outage was long enough for the shortest possible timeout. A fault may cut off a follower without any outage. */
 static bool has_idle_election_timer(const struct lab *lab)
 {
 	const struct timer_kind *timer = scenario_leader_timer(lab->scenario);
 	if (timer == NULL || strcmp(timer->key, PROTOCOL_KEY_ELECTION) != 0 || lab->protocol->plugin.from_file != NULL) {
+		return false;
+	}
+	if (has_been_disturbed(lab)) {
 		return false;
 	}
 	for (const struct key_account *account = lab->world.accounts.first; account != NULL; account = account->next) {

@@ -26,6 +26,17 @@ bool world_paused(const struct world *world, uint32_t whom)
 	return world->n_paused > 0 && whom < world->n_validators && world->inboxes[whom].n_pauses > 0;
 }
 
+bool world_has_backlog(const struct world *world)
+{
+	bool has = world->n_paused > 0;
+	for (uint32_t i = 0; i < world->n_validators && world->queued && !has; i++) {
+		const struct port *port = &world->ports[i];
+		has = world->nodes[i].alive &&
+			(port->in_service || port->waiting_n + port->card_n > 0 || port->depart > world->now);
+	}
+	return has;
+}
+
 bool pause_keeps(struct world *world, uint32_t whom, uint64_t handle)
 {
 	if (!world_paused(world, whom)) {

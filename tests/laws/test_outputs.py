@@ -50,7 +50,7 @@ KPI_OF_HEADING = {
     "items/s": "throughput_per_s", "latency": "latency_mean_s", "p99": "latency_p99_s", "commit": "commit_mean_s",
     "msgs/item": "messages_per_item", "msgs/inst": "messages_per_instance", "bytes/item": "bytes_per_item",
     "outage": "outage_max_s", "diverged": "divergence", "leader changes": "leader_changes",
-    "served in time": "served_in_time",
+    "time with none late": "served_in_time",
     "blocks lost": "blocks_lost", "views given up": "views_given_up", "steady/s": "steady_throughput_per_s"}
 SCALES = {"ms": 1e3, "µs": 1e6, "percentage": 100}
 seen: Counter = Counter()

@@ -132,9 +132,13 @@ static void count_down(struct application *application, uint64_t item, const boo
 	}
 }
 
-void awaited_see_arrival(struct application *application, uint64_t item, const bool *is_up)
+void awaited_see_arrival(struct application *application, uint64_t item, const bool *is_up, uint32_t n_invented)
 {
 	struct awaited *own = application->awaited;
+	if (n_invented > 0 && own != NULL && item >= own->n_begun) {
+		own->has_missed = true; /* so that the item's record is kept */
+		absences_of(application, item)->n_invented = n_invented;
+	}
 	if (application->settings.auto_faulty) {
 		count_down(application, item, is_up);
 	}
@@ -185,6 +189,10 @@ struct quorum application_awaited(const struct application *application, uint64_
 	struct quorum all = application->expected == NULL ? application->all_reports : application->expected[item].all;
 	const struct excused *excused = awaited_excused(application, item);
 	all.n -= excused == NULL ? 0 : excused->n;
+	const struct awaited *own = application->awaited;
+	if (all.stake == 0 && item >= own->n_begun && item - own->n_begun < own->n_items) {
+		all.n += own->items[item - own->n_begun].n_invented;
+	}
 	return all;
 }
 

@@ -68,6 +68,28 @@ TEST(a_lost_request_costs_ten_delays)
 		"latency_mean_s = .051 +- .005");
 }
 
+/* Many clients must not bury a leader that is slow, paused or busy. An explicit timeout sends no early copies. */
+TEST(early_copies_do_not_feed_a_queue)
+{
+	static const char *const cases[][2] = {
+		{"protocol: raft\nfaults: [{kind: slow-node, nodes: leader, delay: 5 ms, from: 0.2 s}]", "clients: 50"},
+		{"protocol: pbft\nnode: {receive: 100 us}\nfaults: [{kind: pause, nodes: leader, from: 1 s, lasts: 800 ms}]",
+			"clients: 100"},
+		{"protocol: pbft\nnode: {receive: 100 us}\nfaults: [{kind: loss, probability: 0.001, among: all}]",
+			"clients: 200, arrivals: 9000 /s"}};
+	for (size_t i = 0; i < 3; i++) {
+		double n_decided[2];
+		for (int is_explicit = 0; is_explicit < 2; is_explicit++) {
+			struct outcome *outcome = run_text("validators: 4\nnetwork: {latency: 1 ms}\nstop: {time: 3 s}\n%s\n"
+											   "workload: {kind: requests, %s, client_timeout: %s}\n",
+				cases[i][0], cases[i][1], is_explicit ? "500 ms" : "auto");
+			n_decided[is_explicit] = kpi(outcome, "decided");
+			outcome_close(outcome);
+		}
+		assert_true(n_decided[0] > .95 * n_decided[1]);
+	}
+}
+
 /* 1,000 requests take 18 and 17 minutes. */
 TEST(a_slow_system_gets_the_time_for_all_requests_of_a_waiting_client)
 {

@@ -470,7 +470,7 @@ static const struct param params[] = {
 	EPOCH_PARAM(struct fltrain, epoch_ns),
 	CHOICE("optimiser", optimiser, "sgd|momentum|adam|auto", "auto",
 		"optimiser that updates the model with the aggregated gradient; `adam` needs a lower `rate`, such as "
-		"0.01. auto: `momentum`, or `sgd` with `worker_momentum`, since both momenta together make the training oscillate"),
+		"0.01. auto: `momentum`, or `sgd` with `worker_momentum`, since both momenta together can make the training oscillate"),
 	{PARAM(REAL, "rate", struct fltrain, rate), .flags = PARAM_EXCLUDE_MIN, .max = 1e6, .fallback = "0.2",
 		.help = "learning rate; the default suits `sgd` and `momentum`, and `adam` needs about 0.01"},
 	CHOICE("schedule", schedule, "constant|steps|cosine|inverse-sqrt", "constant",
