@@ -13,7 +13,7 @@
 #   with a limit of 1.2 s: --set 'kpi.within=1.2 s'
 #   with a limit of 2.5 s: --set 'kpi.within=2.5 s'
 #   with seven validators: --set validators=7
-#   chained HotStuff: --set 'zip={protocol: [{kind: pbft, view_timeout: 1 s}, {kind: chained-hotstuff, view_timeout: 1 s}], attacks: [[{kind: slow-primary, nodes: [0], delay: 1.4 s}], [{kind: silent, nodes: [3]}]]}'
+#   chained HotStuff: --set 'zip={protocol: [{kind: pbft, view_timeout: 1 s}, {kind: chained-hotstuff, view_timeout: 1 s}], attacks: [[{kind: slow-primary, nodes: [0], delay: 1.3 s}], [{kind: silent, nodes: [3]}]]}'
 title: The service that one attacker can prevent
 stop: {time: 10 s}
 validators: 4
@@ -30,7 +30,7 @@ zip:
     - {kind: jolteon, view_timeout: 1 s}
     - {kind: monadbft, view_timeout: 1 s}
   attacks:
-    - [{kind: slow-primary, nodes: [0], delay: 1.4 s}]
+    - [{kind: slow-primary, nodes: [0], delay: 1.3 s}]
     - [{kind: selective, nodes: [0], to: [2]}]
     - [{kind: equivocate, nodes: [0], groups: [[2], [1, 3]]}]
     - [{kind: slow-primary, nodes: [0], delay: 1.1 s}]
