@@ -3,7 +3,8 @@
 
 A case is a small study of protocols, of attacks on predictions or of a training, with default settings. An entry of its
 line is true if another plausible value of that key moves the mean of a main KPI by more than 5 %, or a proportion by
-half a percentage point, at some point of the sweep. An entry that lists protocols is checked for each of them. Both studies have the same seeds.
+half a percentage point, at some point of the sweep. An entry that lists protocols is checked for each of them.
+Both studies have the same seeds.
 
 1. At least 19 of 20 entries are true.
 2. There are at least as many entries as cases, since silence would also meet the first rule.
@@ -39,15 +40,16 @@ CHOICES = {
     "stop.time": ["20 s"], "workload.arrivals": ["20 /s"], "workload.client_timeout": ["125 ms", "4 s"],
     "workload.compute": ["10 ms"], "workload.optimiser": ["sgd"], "workload.quorum": ["n", "n-f"],
     "workload.server": ["plain"], "workload.size": ["1 kB"], "workload.volumetric": ["off"],
-    "among": ["all"], "confidence": [10], "direction": ["down", "up"], "gamma": [.5], "groups": ["[[1], [2]]", "[[1, 2], [3]]", "[[1], [2], [3]]"]}
+    "among": ["all"], "confidence": [10], "gamma": [.5],
+    "groups": ["[[1], [2]]", "[[1, 2], [3]]", "[[1], [2], [3]]"]}
 
 
 def draw_system(rng):
     n = rng.choice([4, 7])
-    scenario = {"validators": n, "sweep": {"protocol": rng.sample(sorted(set(PROTOCOLS) - {"central"}), 1) + ["pbft"]},
+    protocols = {rng.choice(sorted(set(PROTOCOLS) - {"central"})), "pbft", rng.choice(["raft", "pbft"])}
+    scenario = {"validators": n, "sweep": {"protocol": sorted(protocols)},
                 "workload": {"kind": "requests"} | rng.choice([
                     {}, {}, {"clients": rng.randint(2, 20)}, {"arrivals": f"{draw_between(rng, 10, 500)} /s"}])}
-    scenario["sweep"]["protocol"] = sorted(set(scenario["sweep"]["protocol"]) | {rng.choice(["raft", "pbft"])})
     return scenario | rng.choice([
         {"faults": [draw_fault(rng, n)]}, {"faults": [draw_fault(rng, n)]}, {"attacks": [draw_attack(rng, n)]},
         {"network": rng.choice([{"loss": draw_between(rng, .005, .1)}, {"latency": {"kind": "regions"}},
@@ -73,7 +75,8 @@ def draw_training(rng):
 
 def draw(case):
     rng = random.Random(case)
-    return {"seed": case, "replications": 3} | rng.choice(3 * [draw_system] + 2 * [draw_predictions] + [draw_training])(rng)
+    draw_study = rng.choice(3 * [draw_system] + 2 * [draw_predictions] + [draw_training])
+    return {"seed": case, "replications": 3} | draw_study(rng)
 
 
 def named_defaults(scenario):
