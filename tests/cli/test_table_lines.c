@@ -40,7 +40,8 @@ TEST(an_election_makes_only_raft_random)
 	write_file(
 		"s.yaml", REQUESTS "faults: [{kind: crash, nodes: [0], from: 0.5 s}]\nsweep: {protocol: [raft, pbft]}\n");
 	says("", "\nraft: " RANDOM, EXACT);
-	says("--set 'faults.0.nodes=[3]'", EXACT, RANDOM);
+	says("--set 'faults=[]'", EXACT, RANDOM);
+	says("--set 'faults=[{kind: isolate, nodes: [3], from: 0.1 s}]'", "\nraft: " RANDOM, EXACT);
 }
 
 /* The second run reuses the links of the first, and so draws nothing itself. */

@@ -374,7 +374,7 @@ static void warn_of_honest_identities(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
 	const struct tree *attacks = tree_get(root, "attacks");
-	if (attacks == NULL || scenario->attacks.n != 1 || !has_attackers(scenario, 0)) {
+	if (attacks == NULL || scenario->attacks.n != 1) {
 		return;
 	}
 	const struct attack *attack = (const void *)scenario->attacks.values[0].plugin;
