@@ -6,9 +6,12 @@
 
 #define SUBJECTS_MAX 5
 
-/* Writes the names of the KPIs and returns their number. They are the success of a targeted attack, both error rates if the
- * threshold of a scorer is swept, the throughput if some runs are overloaded, and either the uploads if gradients are
- * compressed or the traffic if a size is swept. */
+/* Writes the names of the KPIs and returns their number. They are:
+ *
+ * - the success of a targeted attack;
+ * - both error rates, if the threshold of a scorer is swept;
+ * - the throughput, if some runs are overloaded;
+ * - the uploads, if gradients are compressed, or else the traffic, if a size is swept. */
 size_t sweep_subjects(const struct frame *frame, const char *names[SUBJECTS_MAX]);
 
 /* Returns false if the user has chosen the KPI, the height or something about the y axis. Such options were written for the

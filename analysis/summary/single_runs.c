@@ -7,8 +7,8 @@
 #include <string.h>
 
 /* A model that misses most samples of a class, and is far more accurate overall, has learned only some classes. Chance decides
- * which. In 47 settings with 8 runs each on the digits, with label flips, ALIE or Dirichlet shards, the accuracy of such
- * models had a median standard deviation of 6 percentage points, and that of the others had 1. */
+ * which. We tried 47 settings on the digits with 8 runs each, with label flips, ALIE or Dirichlet shards. The accuracy of
+ * such models had a median standard deviation of 6 percentage points, against 1 for the other models. */
 #define CLASS_MISSED .5
 #define CLASS_GAP .3
 
