@@ -45,6 +45,7 @@ function search_mistakes() {
 		...[...element('kinds').children, ...element('marks').children].map(entry => entry.textContent),
 		...[...element('moments').options].slice(1).map(option => option.text),
 		...[...element('steps').querySelectorAll('li:not(.link) button')].map(button => button.textContent),
+		...[...element('steps').querySelectorAll('li.fault')].map(entry => entry.textContent.replace(/^.*?: /, '')),
 		element('what').textContent
 	];
 	return phrases.filter(phrase => find(phrase).length === 0).map(phrase => `“${phrase}” is not found`);
