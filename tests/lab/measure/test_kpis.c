@@ -543,3 +543,12 @@ TEST(a_score_at_the_threshold_is_not_flagged)
 		"attackers_flagged = 0, flagged_f1 = 0");
 	assert_run(run_text(NOT_NUMBERS "scorer: {kind: mad, threshold: 1e-9}\n"), "completed", "attackers_flagged = 1");
 }
+
+/* All items arrive while two leaders are down, so none has a usual latency. The replacements take 1 s and 2 s. */
+TEST(an_outage_that_delays_all_predictions_lowers_the_availability)
+{
+	assert_run(
+		run_text(
+			"validators: 7\nprotocol: pbft\nworkload: dimweight\nstop: {items: 20}\nfaults: [{kind: crash, nodes: [0, 1]}]\n"),
+		"completed", "outage_max_s > 3, availability < .3");
+}
