@@ -110,7 +110,7 @@ TEST(a_report_names_the_overload_once_for_all_panels)
 {
 	expect("$SYNOD run load.yaml -q -o once.h5 --set 'panels=[{kpi: messages, x: workload.arrivals.rate}, "
 		   "{kpi: latency_mean_s, x: workload.arrivals.rate}]'",
-		0, "80 /s: the throughput is below half");
+		0, "80 /s: the network interfaces limit");
 	expect(
 		"$SYNOD plot once.h5 -o once.svg >said && sed 's/<[^>]*>//g' once.svg | tr -s '\\n\\t' ' ' | grep -o 'some runs were overloaded' | tr '\\n' '|' | sed 's/.*/<&>/'",
 		0, "<some runs were overloaded|>");
