@@ -25,6 +25,12 @@ bool has_condition(const struct frame *frame, size_t row, const char *condition)
 	return words_have(frame_setting(frame, row, DEFAULT_CONDITIONS), condition);
 }
 
+bool was_still_learning(const struct frame *frame, size_t row)
+{
+	return frame_setting(frame, row, DEFAULT_VALUES ".workload.rounds")[0] != '\0' &&
+		run_share(frame, row, "workload.rounds", DEED_LIMITED) >= 0;
+}
+
 const char *leader_timer_key(const struct frame *frame, size_t row)
 {
 	return frame_setting(frame, row, LEADER_TIMER);

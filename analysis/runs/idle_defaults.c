@@ -96,6 +96,7 @@ struct study_aims study_aims_of(const struct frame *frame)
 		/* More validators also make more reports, so such a sweep may be about the errors. */
 		.compares_costs = sweeps(frame, "protocol") || (sweeps(frame, "validators") && !compares_errors) ||
 			sweeps(frame, "workload.arrivals") || sweeps(frame, "workload.clients"),
+		.compares_training_costs = changes(&points, "training_s") || changes(&points, "training_bytes"),
 		.shows_corruption = !settings_tolerances_differ(frame->settings),
 		.hides_outage = has_run_that_hides_outage(frame),
 	};
@@ -145,10 +146,15 @@ static bool has_shaped_decisions(const struct judged_run *run)
 		has_condition(run->frame, run->row, HAS_UNEQUAL_DATA);
 }
 
-/* Under attack, a lower accuracy has an obvious other cause. */
 static bool has_ended_learning(const struct judged_run *run)
 {
-	return run->aims->compares_models;
+	return was_still_learning(run->frame, run->row);
+}
+
+/* A sweep that leaves the time and the traffic of a training unchanged is about its accuracy. */
+static bool has_priced_training(const struct judged_run *run)
+{
+	return run->aims->compares_training_costs || run->frame->n_factors == 0;
 }
 
 static bool has_judged_reports(const struct judged_run *run)
@@ -229,10 +235,11 @@ static bool has_hidden_outage(const struct judged_run *run)
 	return hides_outage(run->frame, run->row);
 }
 
-/* In a study with an outage, the other entry on waiting clients says more. */
+/* In a study with an outage, the other entry on waiting clients says more, except where clients can conflict. */
 static bool has_limited_throughput(const struct judged_run *run)
 {
-	return !run->aims->hides_outage && !has_stalled(run);
+	const bool converges = frame_setting(run->frame, run->row, "traits.converges")[0] != '\0';
+	return converges || (!run->aims->hides_outage && !has_stalled(run));
 }
 
 /* The length of a run decides a mean only if the run had better and worse periods. */
@@ -306,6 +313,7 @@ static const struct {
 	{"workload.max_error", has_shown_corruption},
 	{"workload.quorum", has_met_slow_nodes},
 	{"workload.rounds", has_ended_learning},
+	{"workload.server", has_priced_training},
 	{"workload.tolerance", has_compared_corruption},
 	{"workload.volumetric", has_tested_models},
 };
@@ -313,7 +321,7 @@ static const struct {
 bool default_is_mostly_idle(const struct frame *frame, size_t row, const char *key)
 {
 	return is_default_timer(frame, row, key) ||
-		words_have(DEFAULT_OF_CPUS " network.latency stop.time workload.arrivals", key);
+		words_have(DEFAULT_OF_CPUS " network.latency stop.time workload.arrivals workload.rounds", key);
 }
 
 bool default_has_acted(const struct frame *frame, const struct study_aims *aims, size_t row, const char *key)

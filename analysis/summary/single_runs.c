@@ -1,6 +1,7 @@
 /* Says how far chance limits a table in which each row is a single run. */
 #include "summary/summary_runs.h"
 
+#include "analysis/acted_timers.h"
 #include "base/memory.h"
 
 #include <stdlib.h>
@@ -46,6 +47,7 @@ static void print_about(const struct summary *summary, bool *set, const char *te
 	}
 }
 
+/* A model that was still improving has missed its classes for lack of time, and not by chance. */
 static void print_unstable_models(const struct summary *summary, const struct summary_columns *columns, FILE *out)
 {
 	const int at = kpi_find(summary->kpis, "accuracy");
@@ -57,7 +59,8 @@ static void print_unstable_models(const struct summary *summary, const struct su
 	bool *set = memory_zeroed(summary->n_points, sizeof(*set));
 	for (size_t p = 0; p < summary->n_points; p++) {
 		set[p] = is_listed(summary, p) && !isnan(loss[p]) && worst[p] < CLASS_MISSED &&
-			accuracy[p] - worst[p] > CLASS_GAP;
+			accuracy[p] - worst[p] > CLASS_GAP &&
+			!was_still_learning(summary->cells->frame, summary_cell(summary, p)->row);
 	}
 	print_about(summary, set,
 		"the model has learned only some classes, so another run can easily differ in accuracy by 5 to 10 percentage points",

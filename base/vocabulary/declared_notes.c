@@ -257,9 +257,10 @@ const struct note_declaration declared_notes[] = {
 		"that verdict requires a longer time without progress (`liveness_bound`, {time}). To tell a slow system "
 		"from a stalled one, raise `stop.time`"),
 	ON_SWEEP("at-reach", NORMAL, "at_reach",
-		"for up to {share} of a run's items, the attack `adaptive` did more harm with the largest shift that its "
-		"parameter `reach` allows than with any smaller one. The errors may therefore reflect this limit, and not the strength of the "
-		"defence. Compare with a higher `reach`"),
+		"for up to {share} of a run's items, the harm of the attack `adaptive` still grew with its largest shift. The defence "
+		"may therefore not limit the error at all, and the errors only show how far the attack has searched. Besides shifts up "
+		"to `reach`, it tries the values of other attacks, which can lie much farther out. To test this, raise `reach` a "
+		"hundredfold"),
 	ON_SWEEP("no-steady-state", HIGH, "latency_mean_s",
 		"{some} runs have no latencies, because `warmup: auto` found no steady state in which to measure them. "
 		"Either the load exceeds the capacity, or the runs are too short. Lower the load, or run longer"),

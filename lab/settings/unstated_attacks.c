@@ -12,17 +12,18 @@
 #include "workloads/rules.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 /* An attack's other numbers choose its aim, its schedule or the effort of its search. */
 #define STRENGTH_NAMES \
-	"b delay epsilon factor identities probability reach scale sd share shift threshold trigger trigger_rate z"
+	"b delay epsilon factor identities probability scale sd share shift threshold trigger trigger_rate z"
 
 static bool states_offset(const struct scenario_file *file, size_t point, size_t attack_i)
 {
 	const struct plugin_value *attack = &scenario_point(file, point)->attacks.values[attack_i];
 	for (const struct param *param = attack->plugin->params; param != NULL && param->name != NULL; param++) {
-		if (param->facts != NULL && param_has_trait(attack, param, "takes an offset as its strength")) {
+		if (param->facts != NULL &&
+			plugin_setting(attack, "takes an offset as its strength") ==
+				(const char *)attack->settings + param->offset) {
 			return !scenario_leaves_auto(file, point, PHRASE("attacks.%zu.%s", attack_i, param->name));
 		}
 	}
@@ -77,12 +78,14 @@ static void add_strengths(
 		if (!words_have(STRENGTH_NAMES, param->name) || !scenario_is_strength(scenario, attack_i, param)) {
 			continue;
 		}
+		if ((param->flags & PARAM_AIM) != 0 && point_trains(scenario)) {
+			continue; /* it does not follow the data there */
+		}
 		const struct note_phrase path = note_phrase("attacks.%zu.%s", attack_i, param->name);
 		struct default_key key;
 		if (scenario_default_key(file, point, path.text, &key) == DEFAULT_NUMBER) {
-			const char *meaning = strcmp(param->name, "threshold") == 0 ? ", so lower predictions stay honest" : "";
 			stored_default_put(
-				settings, point, (struct stored_default){path.text, PHRASE("%s%s", key.value, meaning), name});
+				settings, point, (struct stored_default){path.text, default_words(param, key.value).text, name});
 			stored_remark_put(settings, point, path.text, weakness_in_training(scenario, attack_i));
 		} else if (param->kind == PARAM_DURATION && attack_has_automatic_delay(attack)) {
 			const double rounded_ns = strtod(PHRASE("%.3g", (double)attackers_auto_delay_ns(scenario)), NULL);
@@ -100,7 +103,9 @@ static void add_groups(const struct scenario_file *file, size_t point, size_t at
 	if (attack->groups_default == GROUPS_HALVES && attack->groups != NULL &&
 		scenario_leaves_auto(file, point, path.text)) {
 		stored_default_put(settings, point,
-			(struct stored_default){path.text, "two halves, and another split may do more harm", attack->plugin.name});
+			(struct stored_default){path.text,
+				"two halves, of which one may still form a quorum with the attackers, so another split may do more harm",
+				attack->plugin.name});
 	}
 }
 

@@ -33,7 +33,8 @@ static void add_max_error(const struct scenario_file *file, size_t point, struct
 {
 	struct default_key key;
 	if (scenario_default_key(file, point, "workload.max_error", &key) == DEFAULT_NUMBER) {
-		unstated_add(settings, point, "workload.max_error", PHRASE("%.3g", strtod(key.value, NULL)));
+		unstated_add(settings, point, "workload.max_error",
+			PHRASE("%.3g, so a larger error counts as corrupted", strtod(key.value, NULL)));
 	} else if (scenario_point(file, point)->predictor.plugin != NULL &&
 		scenario_default_key(file, point, "workload.tolerance", &key) == DEFAULT_NUMBER) {
 		unstated_add(settings, point, "workload.tolerance",
@@ -114,24 +115,52 @@ static void add_rounds(const struct scenario_file *file, size_t point, struct po
 	if (point_trains(scenario) && scenario->stop.is_default &&
 		scenario_default_key(file, point, "workload.rounds", &key) == DEFAULT_NUMBER) {
 		unstated_add(settings, point, "workload.rounds",
-			PHRASE("%s, so a lower accuracy may only mean slower learning", key.value));
+			PHRASE("%s, and the model was still improving, so more rounds may give a better one", key.value));
 	}
+}
+
+static bool has_local_steps(const struct scenario *scenario)
+{
+	struct number_key steps;
+	return scenario_number_key(scenario, "workload.local_steps", &steps) && steps.value > 1;
+}
+
+static bool has_worker_momentum(const struct scenario_file *file, size_t point)
+{
+	return point_trains(scenario_point(file, point)) &&
+		!scenario_says(file, point, "workload.worker_momentum", "none", true);
 }
 
 /* A reader takes local steps for federated averaging, whose server has no momentum, and expects them to take time. */
 static void add_local_work(const struct scenario_file *file, size_t point, struct point_settings *settings)
 {
-	struct number_key steps, momentum;
 	const struct scenario *scenario = scenario_point(file, point);
-	const bool has_steps = scenario_number_key(scenario, "workload.local_steps", &steps) && steps.value > 1;
-	const bool has_momentum = scenario_number_key(scenario, "workload.worker_momentum", &momentum) &&
-		momentum.value > 0;
+	const bool has_steps = has_local_steps(scenario), has_momentum = has_worker_momentum(file, point);
 	if ((has_steps || has_momentum) && scenario_leaves_auto(file, point, "workload.optimiser")) {
 		unstated_add(settings, point, "workload.optimiser",
-			has_momentum ? "sgd with worker momentum, and otherwise momentum" : "momentum, whereas FedAvg uses sgd");
+			has_momentum ? "sgd, which learns more slowly than with the server's usual momentum"
+						 : "momentum, whereas FedAvg uses sgd");
 	}
 	if (has_steps && scenario_leaves_auto(file, point, "workload.compute")) {
 		unstated_add(settings, point, "workload.compute", "0 s, so local steps take no time");
+	}
+}
+
+/* Under the inner-product attack, Krum reaches 66 % with the server's momentum, and 1 % without it. */
+static void add_attacked_training(const struct scenario_file *file, size_t point, struct point_settings *settings)
+{
+	const struct scenario *scenario = scenario_point(file, point);
+	if (!point_trains(scenario) || scenario_n_false_reporters(scenario) == 0) {
+		return;
+	}
+	if (!point_has_unequal_shards(file, point) && scenario_leaves_auto(file, point, "workload.shards")) {
+		unstated_add(
+			settings, point, "workload.shards", "equal, and robust aggregators can do far worse on unequal data");
+	}
+	if (!has_worker_momentum(file, point) && !has_local_steps(scenario) &&
+		scenario_leaves_auto(file, point, "workload.optimiser")) {
+		unstated_add(settings, point, "workload.optimiser",
+			"momentum, and an attack's harm can depend greatly on it, the rate and the minibatch");
 	}
 }
 
@@ -209,6 +238,7 @@ void unstated_decisions_store(const struct scenario_file *file, size_t point, st
 	add_server(file, point, settings);
 	add_rounds(file, point, settings);
 	add_local_work(file, point, settings);
+	add_attacked_training(file, point, settings);
 	add_trusted_rows(file, point, settings);
 	settings_put(settings, point, "summary.tests_models", tests_models(file, point) ? "on" : "");
 	store_stated(settings, file, point, "aggregator", &scenario->aggregator);

@@ -2,6 +2,7 @@
 #ifndef LAB_UNSTATED_PARTS_H
 #define LAB_UNSTATED_PARTS_H
 
+#include "base/text_wrap.h"
 #include "results/stored_defaults.h"
 #include "scenarios/default_keys.h"
 #include "scenarios/scenario.h"
@@ -18,7 +19,9 @@ void unstated_add_flagged(const struct scenario_file *file, size_t point, const 
 void unstated_add_explained(const struct scenario_file *file, size_t point, const char *name,
 	const struct plugin_value *part, const char *owner, struct point_settings *settings);
 
-bool param_has_trait(const struct plugin_value *part, const struct param *param, const char *trait);
+/* Returns the value together with its meaning. */
+struct note_phrase default_words(const struct param *param, const char *value);
+
 bool attack_has_automatic_delay(const struct plugin_value *value);
 bool point_trains(const struct scenario *scenario);
 bool point_has_regions(const struct scenario *scenario);

@@ -116,7 +116,8 @@ static void add_timeout_growth(const struct scenario_file *file, size_t point, s
 	struct default_key key;
 	if (may_fail(scenario) && scenario_leader_timer(scenario) != NULL &&
 		scenario_default_key(file, point, PROTOCOL_KEY_GROWTH, &key) == DEFAULT_NUMBER) {
-		unstated_add(settings, point, PROTOCOL_KEY_GROWTH, key.value);
+		unstated_add(settings, point, PROTOCOL_KEY_GROWTH,
+			PHRASE("%s, which multiplies the timeout after each failed leader", key.value));
 	}
 }
 
@@ -155,8 +156,8 @@ static void add_transport(const struct scenario *scenario, size_t point, struct 
 	}
 	unstated_add(settings, point, "network.transport",
 		((const struct app *)(const void *)scenario->workload.plugin)->has_clients
-			? "unset, so no TCP repairs the losses, which hit the clients' messages too"
-			: "unset, so no TCP repairs the losses");
+			? "unset, so no TCP repairs the losses, which hit the clients too, and TCP can change a ranking"
+			: "unset, so no TCP repairs the losses, and TCP can change a ranking");
 	if (plugin_declares(&scenario->protocol, "adds retransmission")) {
 		stored_remark_put(settings, point, "network.transport", "synod adds retransmissions to the published protocol");
 	}
@@ -177,22 +178,26 @@ static void add_empty_requests(const struct scenario_file *file, size_t point, s
 	}
 }
 
-/* A client that waits for each reply leaves the system idle most of the time. */
+/* A client that waits for each reply leaves the system idle most of the time, and a single client never conflicts with itself. */
 static void add_single_client(const struct scenario_file *file, size_t point, struct point_settings *settings)
 {
 	const struct scenario *scenario = scenario_point(file, point);
 	const struct app *app = (const void *)scenario->workload.plugin;
 	const struct workload_common *common = scenario->workload.settings;
 	struct number_key clients;
-	if (app->has_clients && common->arrivals.plugin == NULL &&
-		scenario_number_key(scenario, DEFAULT_OF_CLIENTS, &clients) && clients.value == 1 &&
-		scenario_leaves_auto(file, point, DEFAULT_OF_CLIENTS) &&
-		scenario_leaves_auto(file, point, "workload.outstanding")) {
-		unstated_add(settings, point, DEFAULT_OF_CLIENTS, "1, so the throughput may be far below the capacity");
-		if (protocol_has_graph((const void *)scenario->protocol.plugin)) {
-			stored_remark_put(settings, point, DEFAULT_OF_CLIENTS,
-				"most rounds are then empty, so a higher load needs far fewer messages and bytes per item");
-		}
+	if (!app->has_clients || common->arrivals.plugin != NULL ||
+		!scenario_number_key(scenario, DEFAULT_OF_CLIENTS, &clients) || clients.value != 1 ||
+		!scenario_leaves_auto(file, point, DEFAULT_OF_CLIENTS) ||
+		!scenario_leaves_auto(file, point, "workload.outstanding")) {
+		return;
+	}
+	unstated_add(settings, point, DEFAULT_OF_CLIENTS, "1, so the throughput may be far below the capacity");
+	if (protocol_converges(&scenario->protocol)) {
+		stored_remark_put(settings, point, DEFAULT_OF_CLIENTS,
+			"answers change only if the requests of several clients conflict, so try one client for each validator");
+	} else if (protocol_has_graph((const void *)scenario->protocol.plugin)) {
+		stored_remark_put(settings, point, DEFAULT_OF_CLIENTS,
+			"most rounds are then empty, so a higher load needs far fewer messages and bytes per item");
 	}
 }
 
@@ -286,4 +291,5 @@ void unstated_system_store(const struct scenario_file *file, size_t point, struc
 	add_length_with_faults(scenario, point, settings);
 	add_end_of_stall(file, point, settings);
 	add_signatures(file, point, settings);
+	settings_put(settings, point, "summary.within", scenario_leaves_auto(file, point, "kpi.within") ? "" : "on");
 }

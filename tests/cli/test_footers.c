@@ -53,9 +53,9 @@ TEST(the_timers_of_all_protocols_are_named_in_one_place)
 	write_file("t.yaml",
 		"validators: 5\nworkload: requests\nstop: {items: 400}\nfaults: [{kind: crash, nodes: leader, from: 1 s}]\n"
 		"sweep: {protocol: [raft, pbft, jolteon]}\n");
-	expect("COLUMNS=999 $SYNOD run t.yaml -o t.h5 --force >said && grep '^defaults' said", 0,
-		"an outage; `protocol.view_timeout` is 1 s for pbft and jolteon (up to ");
-	expect("cat said", 0, "; `protocol.election_timeout` is [1 s, 2 s] for raft");
+	expect("COLUMNS=999 $SYNOD run t.yaml -o t.h5 --force >said && cat said", 0,
+		"an outage\n- `protocol.view_timeout` is 1 s for pbft and jolteon (up to ");
+	expect("cat said", 0, "\n- `protocol.election_timeout` is [1 s, 2 s] for raft");
 	expect("grep '^note.*the default' said", 1, NULL);
 	expect("$SYNOD show t.h5 --latex", 0, "is 1 s for pbft");
 	expect("$SYNOD report t.h5 -o t.html >said && grep 'is 1 s for pbft' t.html && ! grep 'spent waiting for' t.html",
@@ -110,7 +110,7 @@ TEST(a_study_of_errors_names_the_bound_of_corruption_and_no_batching)
 	write_file("t.yaml",
 		"protocol: pbft\nworkload: {kind: readings, noise: 4}\nstop: {items: 10}\n"
 		"sweep: {validators: [4, 10], aggregator: [mean, median]}\n");
-	expect("$SYNOD run t.yaml", 0, "results: `workload.max_error` is 12\n");
+	expect("$SYNOD run t.yaml", 0, "results: `workload.max_error` is 12, so a larger error counts as corrupted\n");
 }
 
 TEST(a_closed_loop_says_if_it_has_one_client)
@@ -236,7 +236,7 @@ TEST(the_line_says_what_the_median_costs_on_unequal_data)
 TEST(local_steps_name_the_optimiser_and_their_free_time)
 {
 	write_file("t.yaml", "validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 3, local_steps: 3}\n");
-	expect("$SYNOD run t.yaml", 0, "local steps take no time; `workload.optimiser` is momentum");
+	expect("$SYNOD run t.yaml", 0, "local steps take no time\n- `workload.optimiser` is momentum");
 	expect("$SYNOD check t.yaml", 0, "optimiser: momentum");
 	expect("$SYNOD run t.yaml --set workload.local_steps=1 | grep 'workload.optimiser'", 1, NULL);
 }
@@ -254,8 +254,8 @@ TEST(the_reach_of_an_adaptive_attack_limits_the_mean_but_not_the_median)
 {
 	write_file("t.yaml",
 		"validators: 7\nprotocol: none\nworkload: dimweight\nstop: {items: 20}\nattacks: [{kind: adaptive, count: 2}]\n");
-	expect("$SYNOD run t.yaml --set aggregator=mean", 0, "Compare with a higher `reach`");
-	expect("$SYNOD run t.yaml --set aggregator=median | grep 'a higher `reach`'", 1, NULL);
+	expect("$SYNOD run t.yaml --set aggregator=mean", 0, "raise `reach`");
+	expect("$SYNOD run t.yaml --set aggregator=median | grep '`reach`'", 1, NULL);
 }
 
 TEST(the_line_says_who_wins_the_ties_of_selfish_mining)
@@ -313,12 +313,11 @@ TEST(the_defaults_of_decisions_are_named_only_if_decisions_are_tested)
 	expect("$SYNOD run t.yaml --set 'sweep.network.latency=[1 ms, 9 ms]' --force -o t.h5 | grep '^defaults'", 1, NULL);
 	expect("$SYNOD report t.h5 -o t.html >said && grep -c 'By default: ' t.html", 1, "0");
 	expect("$SYNOD show t.h5 --latex | grep 'By default: '", 1, NULL);
-	expect("$SYNOD run t.yaml --set 'attacks=[{kind: random, count: 1}]' | grep '^defaults'", 0,
-		"results: `aggregator` is median; `workload.tolerance` is 0.1, so a larger relative error counts as corrupted\n");
+	expect("$SYNOD run t.yaml --set 'attacks=[{kind: random, count: 1}]'", 0,
+		"results:\n- `aggregator` is median\n- `workload.tolerance` is 0.1, so a larger relative error counts as corrupted\n");
 	expect("$SYNOD run t.yaml --set 'attacks=[{kind: pgd, count: 1}]'", 0, "`workload.volumetric` is on");
 	expect("$SYNOD run t.yaml --set 'sweep.predictor=[linear, ridge]'", 0, "`workload.volumetric` is on");
-	expect(
-		"$SYNOD run t.yaml --set 'attacks=[{kind: pgd, count: 1, from: 900 s}]' | grep '^defaults.*epsilon'", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'attacks=[{kind: pgd, count: 1, from: 900 s}]' | grep 'epsilon` of'", 1, NULL);
 }
 
 /* The leader's delay of 400 ms is fixed, and nothing is lost, so no timeout can change the latency. */
@@ -378,7 +377,8 @@ TEST(the_note_on_congestion_names_a_short_client_timeout)
 		"validators: 4\nprotocol: pbft\nnetwork: {bandwidth: 2 Mbit/s}\nstop: {time: 3 s}\n"
 		"workload: {kind: requests, size: 1 KiB, clients: 10, arrivals: 300 /s, client_timeout: 40 ms}\n");
 	expect("$SYNOD run t.yaml | grep congestion", 0, "`workload.client_timeout`");
-	expect("$SYNOD run t.yaml --set workload.client_timeout=off | grep congestion | grep -v client_timeout", 0, NULL);
+	/* Without retransmissions, the leader serves 74 of the 78 requests per second that its link can carry. */
+	expect("$SYNOD run t.yaml --set workload.client_timeout=off | grep congestion", 1, NULL);
 }
 
 TEST(retraining_against_a_drifting_formula_gets_a_warning)
@@ -415,7 +415,7 @@ TEST(the_line_names_the_transport_if_protocols_repair_losses)
 		"validators: 7\nworkload: requests\nstop: {items: 30}\nnetwork: {loss: 0.03}\n"
 		"sweep: {protocol: [raft, tendermint]}\n");
 	expect("$SYNOD run t.yaml", 0,
-		"`network.transport` is unset, so no TCP repairs the losses, which hit the clients' messages too (for tendermint, synod adds");
+		"`network.transport` is unset, so no TCP repairs the losses, which hit the clients too, and TCP can change a ranking (for tendermint, synod adds");
 	expect("$SYNOD run t.yaml --set network.transport=tcp | grep 'is unset'", 1, NULL);
 	expect("$SYNOD run t.yaml --set network.loss=0 | grep 'is unset'", 1, NULL);
 }
@@ -475,7 +475,7 @@ TEST(the_store_is_blamed_for_its_outages_but_not_for_its_bandwidth)
 TEST(the_end_of_a_run_is_named_if_it_decides_the_length_of_a_stall)
 {
 	write_file("t.yaml", OPEN_LOAD "protocol: pbft\nfaults: [{kind: crash, nodes: [2, 3], from: 1 s}]\n");
-	expect("$SYNOD run t.yaml 2>&1 | grep '^defaults'", 0, "`stop.time` is unset");
+	expect("$SYNOD run t.yaml 2>&1", 0, "\n- `stop.time` is unset");
 	expect("$SYNOD run t.yaml --set stop.time=40s 2>&1 | grep stop.time", 1, NULL);
 	expect("$SYNOD run t.yaml --long --set 'faults=[]' --set stop.items=5 | grep 'stop.time\\|node.like'", 1, NULL);
 }
@@ -495,4 +495,69 @@ TEST(a_weak_attack_on_a_training_is_called_weak_without_a_note)
 	expect("$SYNOD run t.yaml >said 2>&1 && ! grep note: said && cat said", 0, "is 1 (on similar data, a minority");
 	expect("$SYNOD run t.yaml --set attacks.0.count=2 | grep minority", 1, NULL);
 	expect("$SYNOD run t.yaml --set attacks.0.kind=gradient", 0, "is 0.1 (this barely changes the samples");
+}
+
+/* Models on a ring need about 2,000 rounds for data that is sorted by class, whereas those on a full graph need fewer than 200. */
+TEST(the_rounds_are_named_only_where_the_model_was_still_improving)
+{
+	write_file("t.yaml",
+		"validators: 10\nprotocol: exchange\naggregator: mean\nworkload: {kind: fltrain, shards: sorted}\n"
+		"sweep: {network.topology: [ring, full]}\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml", 0, "may give a better one (seen with network.topology ring)\n");
+	expect("$SYNOD run t.yaml --set network.topology=full | grep workload.rounds", 1, NULL);
+	write_file("t.yaml",
+		"validators: 4\nprotocol: central\naggregator: mean\nworkload: fltrain\nsweep: {workload.rate: [0.01, 0.5]}\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml >said && ! grep workload.server said && cat said", 0,
+		"(seen with workload.rate 0.01)\n");
+}
+
+TEST(all_points_of_a_sweep_of_worker_momentum_get_the_same_optimiser)
+{
+	write_file("t.yaml", "validators: 4\nprotocol: central\nworkload: fltrain\n");
+	expect("$SYNOD check t.yaml", 0, "optimiser: momentum");
+	expect("$SYNOD check t.yaml --set workload.worker_momentum=0", 0, "optimiser: sgd");
+	expect("$SYNOD check t.yaml --set workload.worker_momentum=0.9", 0, "optimiser: sgd");
+}
+
+TEST(the_throughput_of_a_single_waiting_client_is_shown_only_on_request)
+{
+	write_file("t.yaml", "validators: 4\nworkload: requests\nstop: {items: 20}\nsweep: {protocol: [raft, pbft]}\n");
+	expect("$SYNOD run t.yaml | grep -e items/s -e throughput", 1, NULL);
+	expect("$SYNOD run t.yaml --long >said && grep -q items/s said && cat said", 0, "`workload.clients` is 1");
+	expect("$SYNOD run t.yaml --set workload.clients=4", 0, "items/s");
+}
+
+TEST(late_items_are_shown_only_with_an_explicit_limit)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 20}\nsweep: {network.latency: [1 ms, 500 ms]}\n");
+	expect("$SYNOD run t.yaml | grep -e 'none late' -e served_in_time", 1, NULL);
+	expect("$SYNOD run t.yaml --set kpi.within=1s | grep -e 'none late' -e served_in_time", 0, NULL);
+}
+
+TEST(a_lost_request_of_the_only_client_is_not_shown_as_a_lack_of_availability)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 200}\nsweep: {network.loss: [0, 0.2]}\n");
+	expect("$SYNOD run t.yaml | grep availability", 1, NULL);
+	expect("$SYNOD run t.yaml --long", 0, "availability");
+}
+
+TEST(a_single_client_is_named_where_clients_could_conflict)
+{
+	write_file("t.yaml",
+		"validators: 4\nworkload: requests\nstop: {time: 4 s}\nsweep: {protocol: [pbft, eventual, bullshark]}\n"
+		"faults: [{kind: partition, groups: [[0, 1]], from: 1 s, until: 2 s}]\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml", 0, "(answers change only if the requests of several clients conflict");
+	expect("$SYNOD run t.yaml --set workload.clients=4 | grep 'answers change'", 1, NULL);
+	expect("COLUMNS=999 $SYNOD run t.yaml --set 'faults=[]'", 0,
+		"for each validator) (for bullshark, most rounds are then empty");
+}
+
+TEST(an_attacked_training_names_its_data_and_its_optimiser)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: alie, count: 1}]\n");
+	expect("$SYNOD run t.yaml | grep -c -e 'shards` is equal' -e 'optimiser` is momentum'", 0, "2\n");
+	expect("$SYNOD run t.yaml --set 'attacks=[]' | grep -e 'shards` is' -e 'optimiser` is'", 1, NULL);
 }

@@ -512,7 +512,7 @@ TEST(unequal_automatic_tolerances_give_way_to_the_error)
 		"attacks: [{kind: targeted, count: 1, offset: 30}]\nsweep: {workload.noise: [1, 9]}\n");
 #define RATES_SHOWN(options) \
 	"$SYNOD run s.yaml -q --force -o r.h5 " options " >table && $SYNOD plot r.h5 -o f.svg >&2 && " \
-	"grep -q ' mae ' table && grep -l corrupted table f.svg | wc -l"
+	"grep -q ' mae ' table && grep -l 'corrupted.*%' table f.svg | wc -l"
 	expect(RATES_SHOWN(""), 0, "0\n");
 	expect(RATES_SHOWN("--set workload.max_error=7"), 0, "2\n");
 }

@@ -18,7 +18,7 @@ static void says(const char *options, const char *wanted, const char *unwanted)
 TEST(exact_runs_get_no_warning_about_chance)
 {
 	write_file("s.yaml", REQUESTS "sweep: {protocol: [raft, pbft]}\n");
-	says("-o s.h5 --force", "\nall runs completed; " EXACT "; `--long`", RANDOM);
+	says("-o s.h5 --force", "\nall runs completed; " EXACT "\n", RANDOM);
 	expect("$SYNOD show s.h5 --summary", 0, EXACT);
 	says("--set replications=3", "all replications are identical", "chance");
 }

@@ -28,7 +28,7 @@ SIZES = ["latency_mean_s", "latency_p99_s", "throughput_per_s", "outage_max_s", 
 PROPORTIONS = ["corruption_rate", "false_accept_rate", "honest_reject_rate", "accuracy", "backdoor_success",
                "divergence", "reward_of_attackers"]
 PROPORTION_MIN = .005
-ENTRY = re.compile(r"(?:: |; )`([a-z_.0-9]+)` (?:of the \S+ attack )?is ([^;]*)")
+ENTRY = re.compile(r"^(?:defaults that .*?:|-) `([a-z_.0-9]+)` (?:of the \S+ attack )?is (.*)", re.MULTILINE)
 AMOUNT = re.compile(r"\[[^]]*\]|[\d.]+(?: [mu]?s\b)?")
 # Other values of the keys whose default is no amount, or whose multiples would be invalid.
 CHOICES = {
@@ -39,7 +39,8 @@ CHOICES = {
     "protocol.window": [1], "scorer": ["none"], "scorer.present": ["on"], "scorer.threshold": [.1, .6],
     "stop.time": ["20 s"], "workload.arrivals": ["20 /s"], "workload.client_timeout": ["125 ms", "4 s"],
     "workload.compute": ["10 ms"], "workload.optimiser": ["sgd"], "workload.quorum": ["n", "n-f"],
-    "workload.server": ["plain"], "workload.size": ["1 kB"], "workload.volumetric": ["off"],
+    "workload.server": ["plain"], "workload.shards": ["dirichlet"],
+    "workload.size": ["1 kB"], "workload.volumetric": ["off"],
     "among": ["all"], "confidence": [10], "gamma": [.5],
     "groups": ["[[1], [2]]", "[[1, 2], [3]]", "[[1], [2], [3]]"]}
 
@@ -85,8 +86,7 @@ def named_defaults(scenario):
         file.flush()
         done = subprocess.run([os.environ["SYNOD"], "run", file.name, "-q", "-j", "1"], capture_output=True, text=True,
                               env=os.environ | {"COLUMNS": "9999"})
-    lines = [line for line in done.stdout.splitlines() if line.startswith("defaults that may affect the results")]
-    return ENTRY.findall("".join(lines))
+    return ENTRY.findall(done.stdout)
 
 
 def scaled(amount, factor):

@@ -24,6 +24,8 @@ bool timer_is_excused(const struct frame *frame, size_t row, const char *key);
 bool is_near_leader_timeout(const struct frame *frame, size_t row);
 /* Has the run replaced a leader, or given up a view? */
 bool has_left_leader(const struct frame *frame, size_t row);
+/* Was the model of a training run still improving when its default rounds ended? */
+bool was_still_learning(const struct frame *frame, size_t row);
 /* Both are 0 for a timer that the run does not list. */
 struct timer_shares timer_shares_of(const struct frame *frame, size_t row, const char *key);
 bool timer_has_acted(const struct frame *frame, size_t row, const char *key);

@@ -185,7 +185,7 @@ TEST(requests_without_payload_are_named_on_slow_links)
 {
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: requests\nnetwork: {bandwidth: 1 Gbit/s}\nstop: {items: 5}\n");
-	expect("$SYNOD run s.yaml | grep '^defaults'", 0, "`workload.size` is 0 B");
+	expect("$SYNOD run s.yaml", 0, "`workload.size` is 0 B");
 	expect("$SYNOD run s.yaml --set workload.size=0B 2>&1 | grep -c 'no payload'", 1, "0");
 }
 
@@ -202,8 +202,7 @@ TEST(outputs_without_a_line_of_defaults_get_its_remarks_as_a_note)
 TEST(a_training_on_a_central_server_names_the_blob_store)
 {
 	write_file("s.yaml", "validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 2}\n");
-	expect("$SYNOD run s.yaml | grep '^defaults'", 0,
-		"`workload.server` is replicated (time and traffic include a blob store");
+	expect("$SYNOD run s.yaml", 0, "`workload.server` is replicated (time and traffic include a blob store");
 	expect("$SYNOD run s.yaml --set workload.server=plain | grep -c workload.server", 1, "0");
 	expect("$SYNOD run s.yaml --set protocol=raft | grep -c workload.server", 1, "0");
 }
@@ -349,7 +348,7 @@ TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 	only_first_says("--set attacks.0.kind=whitewash", "--set attacks.0.kind=lazy", "cannot do its usual harm");
 	write_file("s.yaml",
 		"validators: 10\nprotocol: raft\nworkload: {kind: readings, data: {kind: walk, noise: 0.5}}\naggregator: mean\n"
-		"attacks: [{kind: targeted, count: 3, offset: 2}]\nstop: {items: 40}\nscorer: reputation\n");
+		"attacks: [{kind: targeted, count: 3, offset: 1.5}]\nstop: {items: 40}\nscorer: reputation\n");
 	only_first_says("--json", "--json --set scorer.threshold=0.3", "accepts most");
 	only_first_says("--json", "--json --set scorer=mad --set attacks.0.offset=50", "accepts most");
 	only_first_says("--json", "--json --set scorer=z-score", "accepts most");
@@ -420,16 +419,16 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 TEST(the_legend_has_the_unstated_strengths)
 {
 	static const char line[] =
-		"\ndefaults that may affect the results: `aggregator` is median; `attacks.0.epsilon` of the pgd attack is 0.1; `attacks.0.factor` of the targeted attack is 1.5; `attacks.0.threshold` of the targeted attack is 1, so lower predictions stay honest; `attacks.0.z` of the alie attack is 1.5; `protocol.batch_delay` is 0 s; `protocol.pre_vote` is on, which prevents needless elections; `protocol.window` is auto, so only a busy leader batches; `workload.tolerance` is 0.1, so a larger relative error counts as corrupted; `workload.volumetric` is on, so a formula replaces the model for light parcels\n";
+		"\ndefaults that may affect the results:\n- `aggregator` is median\n- `attacks.0.epsilon` of the pgd attack is 0.1\n- `attacks.0.factor` of the targeted attack is 1.5\n- `attacks.0.threshold` of the targeted attack is 1, so lower predictions stay honest\n- `attacks.0.z` of the alie attack is 1.5 standard deviations, and a smaller or a larger one may do more harm\n- `protocol.batch_delay` is 0 s\n- `protocol.pre_vote` is on, which prevents needless elections\n- `protocol.window` is auto, so only a busy leader batches\n- `workload.tolerance` is 0.1, so a larger relative error counts as corrupted\n- `workload.volumetric` is on, so a formula replaces the model for light parcels\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
 	expect("$SYNOD run s.yaml -q --long -o s.h5 --force", 0, line);
 	expect("$SYNOD show s.h5 --summary --long", 0, line);
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
-		"By default: aggregator is median; attacks.0.z of the alie attack is 1.5; workload.tolerance is 0.1, so");
+		"By default: aggregator is median; attacks.0.z of the alie attack is 1.5 standard deviations, and a smaller or a larger one may do more harm; workload.tolerance is 0.1, so");
 	expect("$SYNOD run s.yaml -q --long --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
-		"\ndefaults that may affect the results: `aggregator` is median; `protocol.batch_delay` is 0 s; `protocol.pre_vote` is on, which prevents needless elections; `protocol.window` is auto, so only a busy leader batches; `workload.tolerance` is 0.1, so a larger relative error counts as corrupted; `workload.volumetric` is on, so a formula replaces the model for light parcels\n");
+		"\ndefaults that may affect the results:\n- `aggregator` is median\n- `protocol.batch_delay` is 0 s\n- `protocol.pre_vote` is on, which prevents needless elections\n- `protocol.window` is auto, so only a busy leader batches\n- `workload.tolerance` is 0.1, so a larger relative error counts as corrupted\n- `workload.volumetric` is on, so a formula replaces the model for light parcels\n");
 	only_first_says("",
 		"--set aggregator=median --set workload.quorum=9 --set workload.tolerance=0.1 --set workload.volumetric=on --set protocol.batch_delay=0s --set protocol.window=9 --set protocol.pre_vote=on --set 'sweep={attacks.0.z: [0, 1]}'",
 		"defaults that may affect the results:");

@@ -190,3 +190,11 @@ TEST(no_item_waits_for_the_identities_of_an_inactive_attack)
 				 "attacks: [{kind: sybil, nodes: [0], identities: 3, from: 0.2 s, until: 0.3 s}]\n"),
 		"completed", "latency_max_s < .041");
 }
+
+/* `targeted` falsifies about two thirds of its predictions, so its reputation settles near a third. */
+TEST(a_reputation_rejects_a_sender_that_is_mostly_wrong)
+{
+	assert_run(run_text("validators: 10\nprotocol: none\nworkload: dimweight\nstop: {items: 300}\naggregator: mean\n"
+						"scorer: reputation\nattacks: [{kind: targeted, count: 3}]\n"),
+		"completed", "false_accept_rate < .1, honest_reject_rate < .01");
+}

@@ -198,8 +198,9 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 {
 	struct fltrain *fltrain = settings;
 	if (fltrain->optimiser == OPTIMISER_AUTO) {
-		fltrain->optimiser = fltrain->worker_momentum > 0 ? OPTIMISER_SGD : OPTIMISER_MOMENTUM;
+		fltrain->optimiser = fltrain->worker_momentum >= 0 ? OPTIMISER_SGD : OPTIMISER_MOMENTUM;
 	}
+	fltrain->worker_momentum = fmax(fltrain->worker_momentum, 0);
 	struct workload_common *common = settings;
 	int64_t n = fltrain->population > 0 ? fltrain->cohort : (int64_t)shape->n_validators;
 	uint32_t n_features, n_classes;
@@ -504,9 +505,11 @@ static const struct param params[] = {
 				"start at once"},
 	{PARAM(GROUPS, "plan.members", struct fltrain, plan.members), .flags = PARAM_NONE, .fallback = "none",
 		.facts = "has members for each session", .help = "validators that train in each session; none: all"},
-	{PARAM(REAL, "worker_momentum", struct fltrain, worker_momentum), .max = 0.9999, .fallback = "0",
+	{PARAM(REAL, "worker_momentum", struct fltrain, worker_momentum), .flags = PARAM_NONE, .max = 0.9999,
+		.fallback = "none",
 		.help = "momentum at each node, which sends a moving average of its gradients. This is the weight of the "
-				"previous average, so 0 means no momentum"},
+				"previous average, so 0 means no momentum. Any number, even 0, makes `sgd` the default `optimiser`, so "
+				"that all values in a sweep get the same one"},
 	INT("local_steps", local_steps, 1, 4096, "1",
 		"number of local training steps per round. Each node sends the sum of its steps as its gradient"),
 	{PARAM(INT, "minibatch", struct fltrain, work.minibatch), RANGE(0, 1e6), .fallback = "16",
