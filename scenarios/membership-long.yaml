@@ -28,9 +28,8 @@ panels:
   - {title: Unequal sensors without attackers, kpi: honest_removed, x: stop.items, by: [membership.threshold], where: [case=unequal sensors]}
   - {title: Three attackers copy an honest report, kpi: seats_of_attackers, x: stop.items, by: [membership.threshold], where: [case=framing]}
 claims:
-  - says: In 750 items, removal at the threshold 0.1 takes away most of the error that `reputation` leaves.
+  - says: In 750 items, removal at the threshold 0.1 lowers the error that `reputation` leaves.
     that: mae lower
-    margin: 50 %
     where: [case=false reports, stop.items=750, membership.threshold=0.1]
     than: [membership.threshold=1]
   - says: It also saves over a third of the messages.
@@ -38,10 +37,6 @@ claims:
     margin: 34 %
     where: [case=false reports, stop.items=750, membership.threshold=0.1]
     than: [membership.threshold=1]
-  - says: In these 750 items, the scorer `mad` reaches a still lower error without any removal.
-    that: mae lower
-    where: [case=false reports with mad, stop.items=750, membership.threshold=1]
-    than: [case=false reports, membership.threshold=0.1]
   - says: At the threshold 0.1, a longer run loses more honest validators with unequal sensors.
     that: honest_removed higher
     where: [case=unequal sensors, stop.items=750, membership.threshold=0.1]

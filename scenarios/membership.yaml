@@ -3,6 +3,7 @@
 # Ten validators weigh parcels under PBFT. After each 20 parcels, the members whose share of misses exceeds the threshold
 # leave. The threshold 1 removes nobody, so it shows the scorer alone. Framing attackers copy an honest prediction, and a
 # censoring leader ignores the reports of six validators. Both kinds equivocate from 32 s on.
+# The scorer `reputation` has a lenient threshold here, because with its default, framing succeeds as it does with `mad`.
 # These runs have only three reviews: `membership-long` shows what changes in longer ones.
 title: Scores decide who validates
 replications: 20
@@ -28,7 +29,7 @@ zip:
     - censoring
     - censoring with minimum 7
     - censoring with quick timeout
-  scorer: [reputation, reputation, mad, mad, reputation, mad, reputation, mad, reputation, reputation, reputation]
+  scorer: [&lenient {kind: reputation, threshold: 0.3}, *lenient, mad, mad, *lenient, mad, *lenient, mad, *lenient, *lenient, *lenient]
   workload.sensor_spread: [0, 0, 0, 0.5, 0.5, 0, 0, 0, 0, 0, 0]
   membership.evidence: [score, score, score, score, score, score, score, decision, score, score, score]
   membership.absence: [off, on, off, off, off, off, off, off, on, on, on]
@@ -68,7 +69,7 @@ panels:
     by: [case]
     where: [case=censoring, case=censoring with minimum 7, case=censoring with quick timeout]
 claims:
-  - says: At the threshold 0.1, removing attackers saves messages beside `reputation` alone.
+  - says: At the threshold 0.1, removing attackers saves messages beside a lenient `reputation` alone.
     that: messages_per_item lower
     where: [case=false reports, membership.threshold=0.1]
     than: [membership.threshold=1]
@@ -92,6 +93,6 @@ claims:
   - says: If absence counts and views change slowly, a censoring leader and one accomplice break PBFT.
     that: unsafe
     where: [case=censoring, membership.threshold<1]
-  - says: A reputation stops this framing, and a minimum of seven members or a quick view change stops this censorship.
+  - says: A lenient reputation stops this framing, and a minimum of seven members or a quick view change stops this censorship.
     that: time_over_bound_s = 0
     where: [case=framing with reputation, case=censoring with minimum 7, case=censoring with quick timeout]
