@@ -41,7 +41,7 @@ static size_t hanging(const char *line, size_t n_bytes, size_t width)
 	const size_t own = strspn(line, " ");
 	const char *gap = memmem(line + own, n_bytes - own, "  ", 2);
 	if (gap == NULL) {
-		return own;
+		return strncmp(line + own, "- ", 2) == 0 ? own + 2 : own;
 	}
 	const size_t at = (size_t)(gap - line) + strspn(gap, " "), column = unicode_columns(line, at);
 	return at < n_bytes && column < width / 2 ? column : own;

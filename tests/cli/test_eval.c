@@ -214,8 +214,8 @@ TEST(scores_of_the_first_item)
 	/* nobody has a past: all are believed alike */
 	prints("printf '1\\n2\\n99\\n' | $SYNOD eval reputation -", "0.5\n0.5\n0.5\n");
 	prints("printf '1\\n2\\n' | $SYNOD eval reputation - --set initial=0.75", "0.75\n0.75\n");
-	refuses("$SYNOD eval reputation ten.csv --set initial=0.1 --set threshold=0.3",
-		"reputation.initial must be at least the threshold, 0.3");
+	refuses(
+		"$SYNOD eval reputation ten.csv --set initial=0.1", "reputation.initial must be at least the threshold, 0.3");
 	refuses("$SYNOD eval reputation ten.csv --set of=external", "takes only some of the built-in scorers");
 	refuses("$SYNOD eval reputation ten.csv --set of=none", "reputation.of must name a scorer");
 	refuses(

@@ -24,7 +24,7 @@ const char *text_after(const char *text, size_t k);
 char *text_among(const char *const *texts, size_t n, size_t i, size_t n_whole);
 
 /* Prints lines of at most `width` columns if possible; 0: any number. The rest of a line is indented like its second
- * column, which begins after two blanks or more, or else like the line. */
+ * column, which begins after two blanks or more, or else like the line or the text of its list entry. */
 void text_print_wrapped(FILE *out, const char *text, size_t width);
 
 /* The returned stream collects text until the second call. This call prints the text to `out`, which it returns, in lines

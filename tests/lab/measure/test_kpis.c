@@ -552,3 +552,13 @@ TEST(an_outage_that_delays_all_predictions_lowers_the_availability)
 			"validators: 7\nprotocol: pbft\nworkload: dimweight\nstop: {items: 20}\nfaults: [{kind: crash, nodes: [0, 1]}]\n"),
 		"completed", "outage_max_s > 3, availability < .3");
 }
+
+/* Each item takes 0.84 s, and only the first one also waits for an election. */
+TEST(slow_predictions_after_an_election_are_no_outages)
+{
+	assert_run(
+		run_text(
+			"validators: 4\nprotocol: raft\nworkload: {kind: dimweight, arrivals: {kind: regular, rate: 1 /s}}\nstop: {items: 100}\n"
+			"faults: [{kind: crash, nodes: [0]}, {kind: slow-link, delay: 200 ms}]\n"),
+		"completed", "leader_changes = 1, availability > .97");
+}

@@ -30,11 +30,10 @@ void late_progress_add(struct late_progress *progress, uint32_t round, struct ev
 	}
 }
 
-/* With a large `evaluate_every`, a window can be empty. Nothing then shows that the training has converged. */
-static bool may_improve(const struct progress_window *halfway, const struct progress_window *last)
+static bool has_improved(const struct progress_window *halfway, const struct progress_window *last)
 {
 	if (halfway->n == 0 || last->n == 0) {
-		return true;
+		return false; /* `evaluate_every` is large */
 	}
 	const double loss_gain = 1 - (last->loss / last->n) / (halfway->loss / halfway->n);
 	const double accuracy_gain = last->accuracy / last->n - halfway->accuracy / halfway->n;
@@ -43,7 +42,7 @@ static bool may_improve(const struct progress_window *halfway, const struct prog
 
 void late_progress_report(const struct late_progress *progress, struct outside *outside)
 {
-	if (may_improve(&progress->halfway, &progress->last)) {
+	if (has_improved(&progress->halfway, &progress->last)) {
 		outside_bound(outside, "workload.rounds", DEED_LIMITED, 0);
 	}
 }
