@@ -29,9 +29,9 @@ claims:
   - says: Under PBFT, honest validators always agree.
     that: divergence = 0
     where: [protocol=pbft]
-  - says: PBFT buys no accuracy, since its error is within 0.05 kg of that without consensus.
+  - says: PBFT buys no accuracy, since its error is within 0.025 kg of that without consensus.
     that: mae equal
-    margin: 0.05
+    margin: 0.025
     where: [protocol=pbft]
     than: [protocol=none]
   - says: Under Byzantine leaders, PBFT is slower than Raft.

@@ -168,6 +168,12 @@ static bool has_tested_models(const struct judged_run *run)
 	return run->aims->compares_models || frame_setting(run->frame, run->row, "summary.tests_models")[0] != '\0';
 }
 
+/* The formula also changes the true values, and with them the size of every error that a study of attacks compares. */
+static bool has_scaled_errors(const struct judged_run *run)
+{
+	return has_tested_models(run) || (run->aims->compares_errors && has_lies(run));
+}
+
 /* The key belongs to an attack or a fault, as in "faults.0.among". */
 static bool has_active_part(const struct judged_run *run)
 {
@@ -315,7 +321,7 @@ static const struct {
 	{"workload.rounds", has_ended_learning},
 	{"workload.server", has_priced_training},
 	{"workload.tolerance", has_compared_corruption},
-	{"workload.volumetric", has_tested_models},
+	{"workload.volumetric", has_scaled_errors},
 };
 
 bool default_is_mostly_idle(const struct frame *frame, size_t row, const char *key)

@@ -64,7 +64,8 @@ static void add_parcel_assumptions(const struct scenario_file *file, size_t poin
 	}
 	if (plugin_declares(&scenario->workload, "replaces models by a formula") &&
 		scenario_leaves_auto(file, point, "workload.volumetric")) {
-		unstated_add(settings, point, "workload.volumetric", "on, so a formula replaces the model for light parcels");
+		unstated_add(
+			settings, point, "workload.volumetric", "on, so light parcels are billed by size, which scales all errors");
 	}
 	struct default_key noise;
 	const struct items_app *items = items_of((const void *)scenario->workload.plugin);
@@ -214,7 +215,8 @@ static void add_rules(const struct scenario_file *file, size_t point, struct poi
 	}
 	if (scenario_has_low_faulty(scenario)) {
 		stored_remark_put(settings, point, "aggregator.faulty",
-			"some runs have more attackers than this, and `faulty: attackers` would assume their true number if it is below half");
+			"some runs have more attackers than this, so a good result may not hold against a coordinated attack such as "
+			"`adaptive`. With `faulty: attackers`, it is their true number if that is below half");
 	}
 	if (scorer != NULL && !scorer->accepts_all) {
 		if (scenario_leaves_auto(file, point, "scorer")) {

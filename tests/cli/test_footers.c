@@ -504,7 +504,8 @@ TEST(the_rounds_are_named_only_where_the_model_was_still_improving)
 		"validators: 10\nprotocol: exchange\naggregator: mean\nworkload: {kind: fltrain, shards: sorted}\n"
 		"sweep: {network.topology: [ring, full]}\n");
 	expect("COLUMNS=999 $SYNOD run t.yaml", 0, "may give a better one (seen with network.topology ring)\n");
-	expect("$SYNOD run t.yaml --set network.topology=full | grep workload.rounds", 1, NULL);
+	expect("$SYNOD run t.yaml | head -1", 0, "accuracy_of_mean");
+	expect("$SYNOD run t.yaml --set network.topology=full | grep -e workload.rounds -e accuracy_of_mean", 1, NULL);
 	write_file("t.yaml",
 		"validators: 4\nprotocol: central\naggregator: mean\nworkload: fltrain\nsweep: {workload.rate: [0.01, 0.5]}\n");
 	expect("COLUMNS=999 $SYNOD run t.yaml >said && ! grep workload.server said && cat said", 0,
@@ -560,4 +561,15 @@ TEST(an_attacked_training_names_its_data_and_its_optimiser)
 		"validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: alie, count: 1}]\n");
 	expect("$SYNOD run t.yaml | grep -c -e 'shards` is equal' -e 'optimiser` is momentum'", 0, "2\n");
 	expect("$SYNOD run t.yaml --set 'attacks=[]' | grep -e 'shards` is' -e 'optimiser` is'", 1, NULL);
+}
+
+TEST(a_comparison_of_defences_names_what_scales_its_errors_and_where_attackers_exceed_the_bound)
+{
+	write_file("t.yaml",
+		"validators: 7\nprotocol: none\nworkload: dimweight\nstop: {items: 20}\nattacks: [{kind: targeted, count: 1}]\n"
+		"sweep: {aggregator: [mean, trimmed-mean], attacks.0.count: [1, 3]}\n");
+	expect("$SYNOD run t.yaml", 0, "`workload.volumetric` is on");
+	expect("COLUMNS=999 $SYNOD run t.yaml", 0, "(seen with aggregator trimmed-mean, and attacks.0.count 3)\n");
+	expect("$SYNOD run t.yaml --kpi corruption_rate", 0, "`workload.tolerance` is 0.1");
+	expect("$SYNOD run t.yaml --kpi mae | grep workload.tolerance", 1, NULL);
 }
