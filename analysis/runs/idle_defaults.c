@@ -96,7 +96,6 @@ struct study_aims study_aims_of(const struct frame *frame)
 		/* More validators also make more reports, so such a sweep may be about the errors. */
 		.compares_costs = sweeps(frame, "protocol") || (sweeps(frame, "validators") && !compares_errors) ||
 			sweeps(frame, "workload.arrivals") || sweeps(frame, "workload.clients"),
-		.compares_training_costs = changes(&points, "training_s") || changes(&points, "training_bytes"),
 		.shows_corruption = !settings_tolerances_differ(frame->settings),
 		.hides_outage = has_run_that_hides_outage(frame),
 	};
@@ -149,12 +148,6 @@ static bool has_shaped_decisions(const struct judged_run *run)
 static bool has_ended_learning(const struct judged_run *run)
 {
 	return was_still_learning(run->frame, run->row);
-}
-
-/* A sweep that leaves the time and the traffic of a training unchanged is about its accuracy. */
-static bool has_priced_training(const struct judged_run *run)
-{
-	return run->aims->compares_training_costs || run->frame->n_factors == 0;
 }
 
 static bool has_judged_reports(const struct judged_run *run)
@@ -319,7 +312,6 @@ static const struct {
 	{"workload.max_error", has_shown_corruption},
 	{"workload.quorum", has_met_slow_nodes},
 	{"workload.rounds", has_ended_learning},
-	{"workload.server", has_priced_training},
 	{"workload.tolerance", has_compared_corruption},
 	{"workload.volumetric", has_scaled_errors},
 };

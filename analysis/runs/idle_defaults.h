@@ -7,7 +7,7 @@
 
 /* Some defaults act in nearly every run, but shape only the results of a study that is about them. */
 struct study_aims {
-	bool compares_errors, compares_models, compares_costs, compares_training_costs;
+	bool compares_errors, compares_models, compares_costs;
 	bool shows_corruption; /* if the runs have this KPI */
 	bool hides_outage;     /* the latencies of waiting clients hardly show an outage */
 };

@@ -139,7 +139,7 @@ static void add_local_work(const struct scenario_file *file, size_t point, struc
 	const bool has_steps = has_local_steps(scenario), has_momentum = has_worker_momentum(file, point);
 	if ((has_steps || has_momentum) && scenario_leaves_auto(file, point, "workload.optimiser")) {
 		unstated_add(settings, point, "workload.optimiser",
-			has_momentum ? "sgd, which learns more slowly than with the server's usual momentum"
+			has_momentum ? "sgd because worker_momentum is set, so models learn more slowly than by default"
 						 : "momentum, whereas FedAvg uses sgd");
 	}
 	if (has_steps && scenario_leaves_auto(file, point, "workload.compute")) {

@@ -189,7 +189,7 @@ TEST(a_load_just_below_the_capacity_may_not_have_settled)
 {
 	write_file("t.yaml",
 		"validators: 4\nprotocol: raft\nnetwork: {bandwidth: 24 Mbit/s}\nworkload: {kind: requests, size: 1 kB, arrivals: {kind: regular, rate: 920 /s}}\n");
-	expect("$SYNOD run t.yaml", 0, "queues settle slowly");
+	expect("$SYNOD run t.yaml", 0, "or prove to be overloaded");
 	expect("$SYNOD run t.yaml --set 'workload.arrivals.rate=500 /s' | grep 'settle slowly'", 1, NULL);
 }
 
@@ -508,8 +508,7 @@ TEST(the_rounds_are_named_only_where_the_model_was_still_improving)
 	expect("$SYNOD run t.yaml --set network.topology=full | grep -e workload.rounds -e accuracy_of_mean", 1, NULL);
 	write_file("t.yaml",
 		"validators: 4\nprotocol: central\naggregator: mean\nworkload: fltrain\nsweep: {workload.rate: [0.01, 0.5]}\n");
-	expect("COLUMNS=999 $SYNOD run t.yaml >said && ! grep workload.server said && cat said", 0,
-		"(seen with workload.rate 0.01)\n");
+	expect("COLUMNS=999 $SYNOD run t.yaml", 0, "(seen with workload.rate 0.01)\n");
 }
 
 TEST(all_points_of_a_sweep_of_worker_momentum_get_the_same_optimiser)
