@@ -155,6 +155,12 @@ static bool has_judged_reports(const struct judged_run *run)
 	return has_lies(run) || number_of(run, "false_reject_rate") > 0;
 }
 
+/* A scorer that has judged nearly all reports rightly does so with a longer or a shorter memory too. */
+static bool has_misjudged_reports(const struct judged_run *run)
+{
+	return number_of(run, "false_accept_rate") >= CHANGE_MIN || number_of(run, "honest_reject_rate") >= CHANGE_MIN;
+}
+
 /* The assumptions of a workload matter if the user has chosen a model, or if an attack works through the model. */
 static bool has_tested_models(const struct judged_run *run)
 {
@@ -300,7 +306,7 @@ static const struct {
 	{"protocol.timeout_growth", has_grown_timeouts},
 	{"protocol.window", has_pipelined},
 	{"scorer", has_judged_reports},
-	{"scorer.half_life", has_judged_reports},
+	{"scorer.half_life", has_misjudged_reports},
 	{"scorer.present", has_judged_reports},
 	{"scorer.threshold", has_judged_reports},
 	{"stop.arrivals", has_mixed_periods},

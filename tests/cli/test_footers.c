@@ -190,7 +190,7 @@ TEST(a_load_just_below_the_capacity_may_not_have_settled)
 	write_file("t.yaml",
 		"validators: 4\nprotocol: raft\nnetwork: {bandwidth: 24 Mbit/s}\nworkload: {kind: requests, size: 1 kB, arrivals: {kind: regular, rate: 920 /s}}\n");
 	expect("$SYNOD run t.yaml", 0, "or prove to be overloaded");
-	expect("$SYNOD run t.yaml --set 'workload.arrivals.rate=500 /s' | grep 'settle slowly'", 1, NULL);
+	expect("$SYNOD run t.yaml --set 'workload.arrivals.rate=500 /s' | grep 'prove to be overloaded'", 1, NULL);
 }
 
 TEST(a_slow_primary_stays_below_the_timeout_of_each_chained_protocol)
