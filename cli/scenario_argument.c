@@ -20,6 +20,7 @@
 #include "results/repairs.h"
 #include "scenarios/as_data.h"
 #include "scenarios/plugin_settings.h"
+#include "scenarios/run_length.h"
 #include "scenarios/scenario.h"
 #include "scenarios/study.h"
 #include "summary/summary.h"
@@ -383,6 +384,19 @@ struct scenario_file *scenario_given_with(
 		file = NULL;
 	}
 	return file;
+}
+
+bool scenario_may_run(const struct scenario_file *file, const char *name, struct diagnostics *diagnostics)
+{
+	char why[256];
+	if (scenario_lengths_are_comparable(file, why)) {
+		return true;
+	}
+	fprintf(stderr, "%s%s\n", NOTICE_LABEL(PHRASE("%s: error: ", name), NOTICE_ERROR, NULL), why);
+	if (diagnostics != NULL) {
+		diagnostics_add(diagnostics, name, "unequal_lengths", why);
+	}
+	return false;
 }
 
 struct scenario_file *scenario_given(const char *name, const struct option_values *sets, bool skip_unfit)

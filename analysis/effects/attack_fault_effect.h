@@ -6,7 +6,7 @@
 #include "results/results.h"
 #include "scenarios/scenario.h"
 
-#define EFFECT_SETTINGS_MAX (3 + SHARED_SETTINGS_MAX)
+#define EFFECT_SETTINGS_MAX 6
 #define EFFECT_ITEMS_BEGIN "replication,item,validator,latency_with_s,latency_without_s,"
 
 struct effect_request {
@@ -25,7 +25,7 @@ bool effect_can_leave_out(const struct effect_request *request, struct results_e
  * same, and that keep the length of the run. Returns their number. The caller frees them. */
 size_t effect_settings(const struct effect_request *request, char *sets[EFFECT_SETTINGS_MAX]);
 
-/* Do nodes retransmit only in the run with the fault? Both runs then need `network.repetitions: always`, as in a sweep. */
+/* Do nodes retransmit only in the run with the fault? Both runs then need `network.repetitions: always`. */
 bool effect_needs_repetitions(const struct effect_request *request);
 
 /* Runs all pairs and prints their differences. False: a run has failed. */

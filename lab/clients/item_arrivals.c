@@ -2,6 +2,7 @@
 #include "item_arrivals.h"
 #include "attackers/conduct.h"
 #include "lab.h"
+#include "measure/availability.h"
 #include "measure/kpis.h"
 #include "measure/measure.h"
 #include "watch/members.h"
@@ -47,6 +48,9 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 		items->last_arrival = lab->world.now;
 		items->at_last_arrival.n_accepted = items->n_accepted;
 	}
+	if (!lab->world.nodes[client].alive) {
+		availability_see_request(lab, client); /* its gateway would submit a transaction if it were up */
+	}
 	if (lab->items->n == 1) {
 		lab->items->first_arrival = lab->world.now;
 	}
@@ -58,6 +62,19 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 		final_wait_may_begin(lab);
 	}
 	return (uint32_t)(items->n - 1);
+}
+
+bool items_ran_out(const struct lab *lab)
+{
+	const struct items *items = lab->items;
+	return items->n >= items->max && (items->so_far.over || items->next_arrival < lab->scenario->stop.arrivals_ns);
+}
+
+bool items_end_at_stop_arrivals(const struct lab *lab)
+{
+	const struct stop_settings *stop = &lab->scenario->stop;
+	const bool has_ended = lab->items->next_arrival >= stop->arrivals_ns || lab->ending.stalled;
+	return stop->arrivals_ns < stop->time_ns && has_ended && !items_ran_out(lab);
 }
 
 uint32_t items_gateway(const struct lab *lab, uint32_t from)
@@ -291,6 +308,8 @@ void items_accepted(struct lab *lab, uint32_t index)
 	}
 	lab->items->n_accepted++;
 	lab->items->n_decided += item->decided_value;
+	const bool is_check = index >= lab->items->n - lab->items->n_checks;
+	lab->items->n_within_arrivals += !is_check && lab->world.now <= lab->scenario->stop.arrivals_ns;
 	measure_accepted(lab, item);
 	outages_accepted(lab, item);
 	progress_accepted(lab);

@@ -58,6 +58,7 @@ struct items {
 	/* The reads with which a workload checks its result after a planned wait are no part of the load. */
 	uint64_t n_checks;
 	struct load_end load_end;
+	uint64_t n_within_arrivals; /* the other items that were accepted until `stop.arrivals` */
 	struct random_stream arrivals;
 	uint64_t n_redrawn; /* how often the next arrival has been redrawn */
 	struct arrivals_so_far so_far;
@@ -76,6 +77,11 @@ static inline bool items_are_self_paced(const struct lab *lab)
 {
 	return !lab->app->has_clients && !lab->app->predicted && lab->common->arrivals.plugin == NULL;
 }
+
+/* Have the items run out, by their number or by the workload's data? Otherwise a stated time has ended them. */
+bool items_ran_out(const struct lab *lab);
+/* Has `stop.arrivals` ended the load, or would it have done so if the run had not stalled? */
+bool items_end_at_stop_arrivals(const struct lab *lab);
 
 /* Call it before all code that uses items. */
 void items_create(struct lab *lab);

@@ -15,6 +15,8 @@ sim_time outages_longest(const struct outages *outages);
 sim_time outages_largest_since_end(const struct outages *outages);
 /* The latest arrival of an accepted item. */
 sim_time outages_newest_served(const struct outages *outages);
+/* The latest start of a fault; 0: none has begun. */
+sim_time outages_last_start(const struct outages *outages);
 /* The latest end of a fault; 0: none has ended. */
 sim_time outages_last_end(const struct outages *outages);
 /* Call it before lab->items->waiting_since is updated. */
@@ -22,6 +24,11 @@ void outages_accepted(struct lab *lab, const struct lab_item *item);
 /* The last acceptance. If the run stalled or items have waited for more than twice as long as usual since then, the end
  * of this outage. */
 sim_time outages_served_until(const struct lab *lab);
+/* The end of the outage in which the run ended. A stalled run ends early, but its outage would have lasted until the end of the
+ * load or, without one, until the limit that declares a stall. */
+sim_time outage_end(const struct lab *lab);
+/* Has the run ended because it stalled, or in a halt of the service? */
+bool has_left_items(const struct lab *lab);
 /* Bytes that grow with the run. */
 uint64_t outages_bytes(const struct outages *outages);
 void outages_finish(struct lab *lab);

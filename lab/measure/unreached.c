@@ -38,13 +38,6 @@ static const struct training_work *training_of(const struct lab *lab)
 	return plugin_setting(&lab->scenario->workload, "has the work of a training");
 }
 
-/* Have the items run out, by their number or by the workload's data? Otherwise a stated time has ended them. */
-static bool items_ran_out(const struct lab *lab)
-{
-	const struct items *items = lab->items;
-	return items->n >= items->max && (items->so_far.over || items->next_arrival < lab->scenario->stop.arrivals_ns);
-}
-
 /* --- Times --- */
 
 /* The last time at which a part could have acted. A run goes on after it, for answers or for reward sessions. */

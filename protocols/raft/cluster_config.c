@@ -76,7 +76,8 @@ static const struct raft_config *make_first_config(struct node *node)
 
 const struct raft_config *raft_first_config(struct node *node)
 {
-	const struct raft_config **first = node_common(node, sizeof(*first));
+	struct raft_common *common = node_common(node, sizeof(*common));
+	const struct raft_config **first = &common->first_config;
 	if (*first == NULL) {
 		*first = make_first_config(node);
 	}

@@ -1,24 +1,52 @@
 /* The log, and AppendEntries at a follower. Raft 5.3, 5.4.2. */
 #include "raft.h"
 
+/* Moves the server's applied entries to the shared log, up to the first one in which the two logs differ. */
+static void share_applied(struct node *node)
+{
+	struct raft *raft = raft_of(node);
+	struct raft_common *shared = raft->shared = node_common(node, sizeof(*shared));
+	for (; raft->n_shared < raft->applied && raft->n_shared < raft->last; raft->n_shared++) {
+		const struct raft_entry *own = raft_entry_at(raft, raft->n_shared + 1);
+		if (shared->n == raft->n_shared) {
+			shared->entries = arena_grow(
+				node_arena(node), shared->entries, sizeof(*own), shared->n, shared->n + 1, &shared->capacity);
+			shared->entries[shared->n++] = *own;
+		}
+		const struct raft_entry *same = &shared->entries[raft->n_shared];
+		if (same->term != own->term || same->batch != own->batch) {
+			return;
+		}
+	}
+}
+
+/* The first index in the server's own ring. */
+static uint64_t first_own(const struct raft *raft)
+{
+	return raft->n_shared > 0 ? raft->n_shared + 1 : raft->log_first;
+}
+
 /* Makes room for more entries, in the place of those that all servers have applied. Two cases need all entries:
  * snapshots consist of them, and if servers may miss messages, a new leader probes a silent server from the first
  * entry on. */
 static __attribute__((noinline)) void grow_log(struct node *node)
 {
 	struct raft *raft = raft_of(node);
-	bool all = node_may_miss(node) || raft_settings_of(node)->snapshot_every != SIM_NEVER;
-	uint64_t applied = all ? 0 : node_executed_by_all(node);
+	const bool has_snapshots = raft_settings_of(node)->snapshot_every != SIM_NEVER;
+	if (node_may_miss(node) && !has_snapshots && raft->disk == NULL) { /* snapshots and disks copy from a plain array */
+		share_applied(node);
+	}
+	uint64_t applied = node_may_miss(node) || has_snapshots ? 0 : node_executed_by_all(node);
 	raft->log_first = applied == 0 ? 1 : applied; /* its term is still needed */
 	raft->log = recent_grow(
-		node_arena(node), raft->log, sizeof(*raft->log), raft->log_first, raft->last, &raft->log_capacity);
+		node_arena(node), raft->log, sizeof(*raft->log), first_own(raft), raft->last, &raft->log_capacity);
 }
 
 void raft_append_to_log(struct node *node, uint64_t term, const struct batch *batch)
 {
 	struct raft *raft = raft_of(node);
 	uint64_t prev_term = raft_term_at(raft, raft->last);
-	if (raft->last + 1 - raft->log_first >= raft->log_capacity) {
+	if (raft->last + 1 - first_own(raft) >= raft->log_capacity) {
 		grow_log(node);
 	}
 	*raft_entry_at(raft, ++raft->last) = (struct raft_entry){.term = term, .batch = batch};
@@ -224,6 +252,7 @@ static void cut_log(struct node *node, uint64_t index)
 {
 	struct raft *raft = raft_of(node);
 	raft->last = index - 1;
+	raft->n_shared = raft->n_shared < raft->last ? raft->n_shared : raft->last;
 	if (raft->config->index >= index && !PLANTED(raft_settings_of(node), CONFIG_KEPT)) {
 		/* Thesis 4.1: if a configuration's entry is removed, the previous configuration is in force again. */
 		node_log(node, "configuration removed -> use the previous one");

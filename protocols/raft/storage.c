@@ -28,8 +28,25 @@ static struct raft_image present_image(struct node *node)
 	return image;
 }
 
+/* A disk may begin in the middle of a run, and needs the log as a plain array. */
+static void unshare_log(struct node *node)
+{
+	struct raft *raft = raft_of(node);
+	size_t capacity = 0;
+	struct raft_entry *log = arena_grow(node_arena(node), NULL, sizeof(*log), 0, raft->last + 1, &capacity);
+	for (uint64_t index = 1; index <= raft->last; index++) {
+		log[index - 1] = *raft_entry_at(raft, index);
+	}
+	raft->log = log;
+	raft->log_capacity = capacity;
+	raft->n_shared = 0;
+}
+
 static void begin_storage(struct node *node)
 {
+	if (raft_of(node)->n_shared > 0) {
+		unshare_log(node);
+	}
 	struct raft *raft = raft_of(node);
 	struct raft_disk *disk = arena_new(node_arena(node), struct raft_disk);
 	disk->confirmed = present_image(node);

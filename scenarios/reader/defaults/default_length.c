@@ -1,9 +1,7 @@
 /* See default_length.h.
  *
- * All points of a sweep get the longest time that any of them needs. If the scenario has a change such as a fault,
- * the load of every point lasts for exactly this time (`stop.arrivals`), so a slow protocol or a low load can have
- * fewer than 1,000 items. Without any change, the load is steady, so a low load keeps its 1,000 items and may last
- * longer than a high one. */
+ * The same outage or overload weighs differently in runs of different lengths. An open load of requests, and any load with a
+ * timed change, therefore lasts for a fixed time (`stop.arrivals`). Other runs have a fixed number of items. */
 #include "default_length.h"
 
 #include "base/param_kind.h"
@@ -20,22 +18,28 @@
 #include "workloads/workload.h"
 
 #include <math.h>
+#include <stdio.h>
 #include <string.h>
 
-/* All these numbers are our choices. A request takes up to about 20 message delays, or two planned waits, so the first two keep
- * the error of a throughput below 5 %. */
-#define STEADY_DELAYS 500
-#define STEADY_WAITS 50
-#define STEADY_CYCLES 30        /* of arrivals that come in bursts */
-#define STEADY_REQUESTS 20      /* of each client in a closed loop */
-#define STEADY_ITEMS_MAX 2e5    /* bounds the CPU time that is spent only for precision */
-#define STEADY_REQUESTS_MAX 1e6 /* the same in an open loop of clients, whose items cost less than predictions */
-#define TIMED_ITEMS_MAX 1e6     /* a change that would need more items is left out, and gets the note `late-part` */
-#define RECOVERY_S 5            /* the load outlasts the last change by at least this time, */
-#define RECOVERY_TIMEOUTS 3     /* by so many leader timeouts, */
-#define RECOVERY_FRACTION 0.2   /* and by this fraction of its time, since random arrivals may come early */
-#define RECURRENCES 5           /* mean times between recurring faults; 99 % of the runs then have one */
+/* All these numbers are our choices. A load that has a fixed time */
+#define LOAD_S 60 /* lasts this long, */
+#define LOAD_ITEMS_MAX \
+	1e6 /* unless it would have more items. A later change is left out, and gets the note `late-part`. */
+#define LOAD_ITEMS_MIN 500   /* An open load lasts longer if it has fewer items, */
+#define LOAD_WAITS 50        /* and any load if the time has fewer planned waits of the protocol, */
+#define LOAD_DELAYS 100      /* fewer message delays, */
+#define LOAD_CYCLES 30       /* or fewer bursts of arrivals. */
+#define RECOVERY_S 5         /* It outlasts the last change by at least this time, */
+#define RECOVERY_FRACTION .2 /* and by this fraction of its time, since random arrivals may come early. */
+#define RECURRENCES 5        /* mean times between recurring faults; 99 % of the runs then have one */
+
+/* Other loads get more than the default items only if their start and end would bias the throughput by more than 5 %. */
+#define STEADY_DELAYS 500    /* since an item takes up to about 20 message delays */
+#define STEADY_REQUESTS 20   /* of each client in a closed loop */
+#define STEADY_ITEMS_MAX 2e5 /* bounds the CPU time that is spent only for precision */
+
 #define SLOW_ITEMS_MIN 10
+#define SLOW_TIMEOUTS 3
 #define SLOW_DELAYS 40 /* twice as many as the slowest protocols need for a request */
 #define DEFAULT_TIME_S sim_time_to_s(STOP_TIME_DEFAULT_NS)
 
@@ -51,9 +55,14 @@ static bool is_open_loop(const struct scenario *scenario)
 	return ((const struct workload_common *)scenario->workload.settings)->arrivals.plugin != NULL;
 }
 
+static bool has_clients(const struct scenario *scenario)
+{
+	return ((const struct app *)(const void *)scenario->workload.plugin)->has_clients;
+}
+
 static bool is_closed_loop(const struct scenario *scenario)
 {
-	return !is_open_loop(scenario) && ((const struct app *)(const void *)scenario->workload.plugin)->has_clients;
+	return !is_open_loop(scenario) && has_clients(scenario);
 }
 
 /* A bundle costs as much CPU time as a single request. */
@@ -81,13 +90,6 @@ static double items_per_cycle(const struct scenario *scenario)
 			number_at(scenario, "workload.arrivals.high") * number_at(scenario, "workload.arrivals.high_for"));
 }
 
-/* The longest time that an open loop may take only for the sake of precision. */
-static double steady_most_s(const struct scenario *scenario, double per_s)
-{
-	const bool has_clients = ((const struct app *)(const void *)scenario->workload.plugin)->has_clients;
-	return (has_clients ? STEADY_REQUESTS_MAX : STEADY_ITEMS_MAX) * n_bundled(scenario) / per_s;
-}
-
 /* 0: the rate is unknown. */
 static double items_per_s(const struct scenario *scenario)
 {
@@ -99,10 +101,16 @@ static double items_per_s(const struct scenario *scenario)
 	return isfinite(per_s) ? per_s : 0;
 }
 
+/* The time that a run can afford. It includes one burst of any size, which arrives after the first cycle. */
+static double longest_load_s(const struct scenario *scenario, double per_s)
+{
+	/* `effect` disables a part by moving it to 10^9 s. */
+	return fmin(fmax(LOAD_ITEMS_MAX * n_bundled(scenario) / per_s, 2 * cycle_s(scenario)), 1e8);
+}
+
 /* --- Changes during the run --- */
 
 struct changes {
-	double recovery_s;
 	double latest_s; /* that the run can afford */
 	double needed_s;
 };
@@ -110,7 +118,7 @@ struct changes {
 /* If a change begins at `at_s`, the load lasts at least twice as long, so that the run shows both states. */
 static void outlast(struct changes *changes, double at_s, bool begins)
 {
-	const double recovered_s = at_s + fmax(changes->recovery_s, RECOVERY_FRACTION * at_s);
+	const double recovered_s = at_s + fmax(RECOVERY_S, RECOVERY_FRACTION * at_s);
 	if (at_s > 0 && at_s <= changes->latest_s) {
 		changes->needed_s = fmax(changes->needed_s, begins ? fmax(recovered_s, 2 * at_s) : recovered_s);
 	}
@@ -181,16 +189,10 @@ static void outlast_audits(struct changes *changes, const struct scenario *scena
 	}
 }
 
-static double timed_length_s(const struct scenario *scenario, const struct length_need *need)
+/* The time that the scenario's timed changes need; 0: it has none. */
+static double changes_length_s(const struct scenario *scenario, double per_s)
 {
-	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
-	const sim_time timeout_ns = protocol_patience_of(protocol, scenario->protocol.settings).least_ns;
-	const double timeouts_s = timeout_ns == SIM_NEVER ? 0 : RECOVERY_TIMEOUTS * sim_time_to_s(timeout_ns);
-	struct changes changes = {.recovery_s = fmax(RECOVERY_S, fmax(need->steady_s, timeouts_s)),
-		/* `effect` disables a part by moving it to 10^9 s. */
-		.latest_s = fmin(TIMED_ITEMS_MAX * n_bundled(scenario) / need->per_s, 1e8)};
-	changes.recovery_s = fmin(changes.recovery_s, changes.latest_s);
-	outlast(&changes, sim_time_to_s(scenario->warmup_ns), true);
+	struct changes changes = {.latest_s = longest_load_s(scenario, per_s)};
 	for (struct scenario_part part = {0}; part_next(scenario, &part);) {
 		outlast_plugin(&changes, &part.value);
 	}
@@ -201,7 +203,7 @@ static double timed_length_s(const struct scenario *scenario, const struct lengt
 			outlast(&changes, time_s(fault, "from") + RECURRENCES * time_s(fault, "every"), false);
 		}
 	}
-	outlast_audits(&changes, scenario, need->usual_s);
+	outlast_audits(&changes, scenario, fmin(STOP_ITEMS_DEFAULT / per_s, DEFAULT_TIME_S));
 	return changes.needed_s;
 }
 
@@ -248,73 +250,92 @@ static double slow_request_s(const struct scenario *scenario)
 {
 	const double usual_s = SLOW_DELAYS * sim_time_to_s(scenario->shape.delay_p999_ns) +
 		2 * run_planned_wait_s(scenario);
-	const double timeouts_s = RECOVERY_TIMEOUTS * sim_time_to_s(protocol_usual_timeout_ns(&scenario->shape));
+	const double timeouts_s = SLOW_TIMEOUTS * sim_time_to_s(protocol_usual_timeout_ns(&scenario->shape));
 	return scenario_may_be_disturbed(scenario) ? usual_s + timeouts_s : usual_s;
 }
 
-struct length_need length_need_of(struct scenario *scenario)
+static void fit_closed_loop(struct scenario *scenario)
 {
-	struct length_need need = {.per_s = replay_arrivals(scenario) ? 0 : items_per_s(scenario)};
-	if (need.per_s == 0) {
-		return need;
-	}
-	end_slow_items_by_time(scenario);
-	if (is_closed_loop(scenario)) {
-		const struct workload_common *common = scenario->workload.settings;
-		const double n_items = STEADY_REQUESTS * (double)common->clients * (double)common->outstanding;
-		scenario->stop.items = (int64_t)fmax(
-			STOP_ITEMS_DEFAULT, fmin(n_items, fmin(STEADY_ITEMS_MAX * n_bundled(scenario), 4e9)));
-		allow_time(scenario, slow_request_s(scenario) * ceil(STEADY_REQUESTS * (double)scenario->stop.items / n_items));
-	}
-	need.usual_s = fmin((double)scenario->stop.items / need.per_s, DEFAULT_TIME_S);
-	if (is_open_loop(scenario)) {
-		const double delays_s = fmin(STEADY_DELAYS * sim_time_to_s(scenario->shape.delay_p999_ns), DEFAULT_TIME_S / 2);
-		need.steady_s = fmax(delays_s + STEADY_WAITS * run_planned_wait_s(scenario), STEADY_CYCLES * cycle_s(scenario));
-		need.steady_s = fmin(need.steady_s, steady_most_s(scenario, need.per_s));
-	}
-	need.timed_s = timed_length_s(scenario, &need);
-	return need;
+	const struct workload_common *common = scenario->workload.settings;
+	const double n_items = STEADY_REQUESTS * (double)common->clients * (double)common->outstanding;
+	scenario->stop.items = (int64_t)fmax(
+		STOP_ITEMS_DEFAULT, fmin(n_items, fmin(STEADY_ITEMS_MAX * n_bundled(scenario), 4e9)));
+	allow_time(scenario, slow_request_s(scenario) * ceil(STEADY_REQUESTS * (double)scenario->stop.items / n_items));
 }
 
-void length_need_add(struct length_need *all, const struct length_need *own)
+/* The time of so many message delays, of the planned waits or of the bursts, whichever is longest. */
+static double steady_s(const struct scenario *scenario, double n_delays)
 {
-	all->steady_s = fmax(all->steady_s, own->steady_s);
-	all->timed_s = fmax(all->timed_s, own->timed_s);
-	all->usual_s = fmax(all->usual_s, own->usual_s);
-	all->per_s = fmax(all->per_s, own->per_s);
+	const double delays_s = fmin(n_delays * sim_time_to_s(scenario->shape.delay_p999_ns), DEFAULT_TIME_S / 2);
+	return fmax(fmax(delays_s, LOAD_WAITS * run_planned_wait_s(scenario)), LOAD_CYCLES * cycle_s(scenario));
 }
 
-/* The time for which items arrive. Without changes, a load is steady, so a high one need not last as long as a low one. */
-static double load_s(const struct length_need *all, const struct length_need *own, const struct scenario *scenario)
+/* The fixed time of a load; 0: it has a fixed number of items. */
+static double fixed_time_s(const struct scenario *scenario, double per_s)
 {
-	const double n_most = STEADY_ITEMS_MAX * n_bundled(scenario);
-	if (all->timed_s == 0) {
-		return is_open_loop(scenario) ? fmin(all->steady_s, steady_most_s(scenario, own->per_s)) : 0;
+	struct changes changes = {longest_load_s(scenario, per_s), changes_length_s(scenario, per_s)};
+	outlast(&changes, sim_time_to_s(scenario->warmup_ns), true);
+	if (changes.needed_s == 0 && !(is_open_loop(scenario) && has_clients(scenario))) {
+		return 0;
 	}
-	const double shared_s = fmax(all->timed_s, fmin(fmax(all->steady_s, all->usual_s), n_most / all->per_s));
-	/* A change that only a much lower load can reach must not make this point take for ever. */
-	return fmin(shared_s, fmax(own->timed_s, 2 * TIMED_ITEMS_MAX * n_bundled(scenario) / own->per_s));
+	const double items_s = is_open_loop(scenario) ? fmin(LOAD_ITEMS_MIN / per_s, DEFAULT_TIME_S) : 0;
+	const double usual_s = fmax(fmax(LOAD_S, items_s), steady_s(scenario, LOAD_DELAYS));
+	return fmax(changes.needed_s, fmin(usual_s, changes.latest_s));
 }
 
-void length_need_meet(const struct length_need *all, const struct length_need *own, struct scenario *scenario)
+/* An open load gets this time only if it then has more than `n_items_min` items, and otherwise keeps the default items. */
+static void set_load_time(struct scenario *scenario, double exact_s, double per_s, double n_items_min)
 {
-	const double exact_s = own->per_s > 0 ? load_s(all, own, scenario) : 0;
-	if (exact_s == 0) {
-		return;
-	}
-	const double step_ns = exact_s < 1 ? 1e6 : 1e9, n_items = exact_s * own->per_s;
+	const double step_ns = exact_s < 1 ? 1e6 : 1e9, n_items = exact_s * per_s;
 	const sim_time load_ns = (sim_time)(step_ns * ceil(exact_s * 1e9 / step_ns - 1e-6));
 	struct stop_settings *stop = &scenario->stop;
 	const bool ends_by_time = stop->items == INT64_MAX && !is_open_loop(scenario);
 	allow_time(scenario, ends_by_time ? exact_s : 2 * (exact_s + run_planned_wait_s(scenario)));
 	if (is_closed_loop(scenario)) {
 		/* Its rate is only a guess, so the number of items guards against a much higher one. */
-		stop->items = (int64_t)fmin(4 * TIMED_ITEMS_MAX * n_bundled(scenario), 4e9);
+		stop->items = (int64_t)fmin(4 * LOAD_ITEMS_MAX * n_bundled(scenario), 4e9);
 		stop->arrivals_ns = load_ns;
-	} else if (is_open_loop(scenario) && round(n_items) > (all->timed_s > 0 ? SLOW_ITEMS_MIN : STOP_ITEMS_DEFAULT)) {
+	} else if (is_open_loop(scenario) && round(n_items) > n_items_min) {
 		stop->items = INT64_MAX;
 		stop->arrivals_ns = load_ns;
 	} else if (round(n_items) > (double)stop->items) {
 		stop->items = (int64_t)ceil(n_items);
 	}
+}
+
+void fit_default_length(struct scenario *scenario)
+{
+	const double per_s = replay_arrivals(scenario) ? 0 : items_per_s(scenario);
+	if (per_s == 0) {
+		return;
+	}
+	end_slow_items_by_time(scenario);
+	if (is_closed_loop(scenario)) {
+		fit_closed_loop(scenario);
+	}
+	const double fixed_s = fixed_time_s(scenario, per_s);
+	if (fixed_s > 0) {
+		set_load_time(scenario, fixed_s, per_s, SLOW_ITEMS_MIN);
+	} else if (is_open_loop(scenario)) {
+		const double longest_s = fmax(STEADY_ITEMS_MAX * n_bundled(scenario) / per_s, 2 * cycle_s(scenario));
+		set_load_time(scenario, fmin(steady_s(scenario, STEADY_DELAYS), longest_s), per_s, STOP_ITEMS_DEFAULT);
+	}
+}
+
+bool scenario_lengths_are_comparable(const struct scenario_file *file, char why[256])
+{
+	double shortest_s = INFINITY, longest_s = 0;
+	for (size_t i = 0; i < scenario_n_points(file); i++) {
+		const struct scenario *point = scenario_point(file, i);
+		if (point->stop.is_default && point->stop.arrivals_ns != SIM_NEVER &&
+			changes_length_s(point, items_per_s(point)) > 0) {
+			shortest_s = fmin(shortest_s, sim_time_to_s(point->stop.arrivals_ns));
+			longest_s = fmax(longest_s, sim_time_to_s(point->stop.arrivals_ns));
+		}
+	}
+	snprintf(why, 256,
+		"by default, the points would run for %.10g to %.10g s, so a timed fault, attack or other change would weigh "
+		"differently in their results: give all points one length, such as `stop: {arrivals: %.10g s}`",
+		shortest_s, longest_s, longest_s);
+	return longest_s <= shortest_s;
 }

@@ -22,13 +22,6 @@ struct scenario_file *variant_begin(const struct scenario_file *frame, size_t po
 	file->defaults = frame->defaults;
 	file->made_plugins = frame->made_plugins;
 	file->root = sweep_point(&frame->sweep, &file->arena, frame->root, frame->origins[point], diagnostics);
-	if (frame->is_raised != NULL && frame->is_raised[point]) { /* a variant has no other points to raise it */
-		const struct shared_settings shared = scenario_shared_settings(&frame->points[point]);
-		for (size_t i = 0; i < shared.n; i++) {
-			const char *value = shared.all[i].value;
-			variant_set(file, shared.all[i].path, variant_scalar(file, value, strlen(value)), diagnostics);
-		}
-	}
 	const struct tree *preset = frame->presets == NULL ? NULL : frame->presets[point];
 	for (size_t i = 0; preset != NULL && i < preset->n; i++) {
 		variant_set(file, preset->keys[i]->text, preset->values[i], diagnostics);
@@ -141,7 +134,6 @@ enum variant_outcome variant_try(
 	if (state != POINT_GOOD) {
 		return state == POINT_WRONG ? VARIANT_WRONG : VARIANT_UNFIT;
 	}
-	needs_meet(&file->needs, &reader->needs, &other);
 	return scenario_settings_equal(&file->points[point], &other) ? VARIANT_EQUALS : VARIANT_DIFFERS;
 }
 

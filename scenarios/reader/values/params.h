@@ -10,7 +10,6 @@
 #include "yaml/diagnostics.h"
 #include "sweep/identity.h"
 #include "sweep/intern.h"
-#include "defaults/shared_defaults.h"
 #include "yaml/tree.h"
 
 #include "base/param_kind.h"
@@ -90,7 +89,6 @@ struct reader {
 	const struct source_names *sources; /* that the validators report (named_validators.h); NULL: none */
 	struct transcript transcript;       /* of the values so far */
 	struct transcript of_point;         /* the same after its last key */
-	struct needs needs;                 /* of the latest point, if it is good */
 	struct swept_cell **swept;
 	size_t n_swept;
 };

@@ -2,7 +2,10 @@
 #ifndef SCENARIOS_RUN_LENGTH_H
 #define SCENARIOS_RUN_LENGTH_H
 
+#include <stdbool.h>
+
 struct scenario;
+struct scenario_file;
 struct training_work;
 
 /* The time until `n_items` have arrived, in s, whatever `stop` says. `n_items` may be infinite. For a closed loop, this is a
@@ -17,5 +20,9 @@ double run_n_rounds(const struct scenario *scenario, const struct training_work 
 
 /* The time that the protocol waits on purpose between two instances, in s. */
 double run_planned_wait_s(const struct scenario *scenario);
+
+/* False if points with a timed change have different default lengths. Refuse only to start such a sweep, since stored sweeps must
+ * still open. */
+bool scenario_lengths_are_comparable(const struct scenario_file *file, char why[256]);
 
 #endif
