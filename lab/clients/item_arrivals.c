@@ -64,19 +64,6 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 	return (uint32_t)(items->n - 1);
 }
 
-bool items_ran_out(const struct lab *lab)
-{
-	const struct items *items = lab->items;
-	return items->n >= items->max && (items->so_far.over || items->next_arrival < lab->scenario->stop.arrivals_ns);
-}
-
-bool items_end_at_stop_arrivals(const struct lab *lab)
-{
-	const struct stop_settings *stop = &lab->scenario->stop;
-	const bool has_ended = lab->items->next_arrival >= stop->arrivals_ns || lab->ending.stalled;
-	return stop->arrivals_ns < stop->time_ns && has_ended && !items_ran_out(lab);
-}
-
 uint32_t items_gateway(const struct lab *lab, uint32_t from)
 {
 	uint32_t n = lab->world.n_validators;
@@ -309,7 +296,7 @@ void items_accepted(struct lab *lab, uint32_t index)
 	lab->items->n_accepted++;
 	lab->items->n_decided += item->decided_value;
 	const bool is_check = index >= lab->items->n - lab->items->n_checks;
-	lab->items->n_within_arrivals += !is_check && lab->world.now <= lab->scenario->stop.arrivals_ns;
+	lab->items->load_end.n_within_arrivals += !is_check && lab->world.now <= lab->scenario->stop.arrivals_ns;
 	measure_accepted(lab, item);
 	outages_accepted(lab, item);
 	progress_accepted(lab);

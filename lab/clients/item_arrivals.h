@@ -30,10 +30,11 @@ struct turns {
 	bool is_current; /* no validator has changed since they were listed */
 };
 
-/* The end of the load, if the workload's final reads follow it. */
+/* The end of the load, which the workload's final reads may follow. */
 struct load_end {
-	sim_time accepted;  /* the last acceptance before the reads */
-	uint64_t n_in_time; /* the items accepted until `stop.time`, if the reads begin later; otherwise 0 */
+	sim_time accepted;          /* the last acceptance before the reads */
+	uint64_t n_in_time;         /* the items accepted until `stop.time`, if the reads begin later; otherwise 0 */
+	uint64_t n_within_arrivals; /* the items accepted until `stop.arrivals`, without the reads */
 };
 
 struct load_state {
@@ -58,7 +59,6 @@ struct items {
 	/* The reads with which a workload checks its result after a planned wait are no part of the load. */
 	uint64_t n_checks;
 	struct load_end load_end;
-	uint64_t n_within_arrivals; /* the other items that were accepted until `stop.arrivals` */
 	struct random_stream arrivals;
 	uint64_t n_redrawn; /* how often the next arrival has been redrawn */
 	struct arrivals_so_far so_far;
@@ -79,9 +79,19 @@ static inline bool items_are_self_paced(const struct lab *lab)
 }
 
 /* Have the items run out, by their number or by the workload's data? Otherwise a stated time has ended them. */
-bool items_ran_out(const struct lab *lab);
+static inline bool items_ran_out(const struct lab *lab)
+{
+	const struct items *items = lab->items;
+	return items->n >= items->max && (items->so_far.over || items->next_arrival < lab->scenario->stop.arrivals_ns);
+}
+
 /* Has `stop.arrivals` ended the load, or would it have done so if the run had not stalled? */
-bool items_end_at_stop_arrivals(const struct lab *lab);
+static inline bool items_end_at_stop_arrivals(const struct lab *lab)
+{
+	const struct stop_settings *stop = &lab->scenario->stop;
+	const bool has_ended = lab->items->next_arrival >= stop->arrivals_ns || lab->ending.stalled;
+	return stop->arrivals_ns < stop->time_ns && has_ended && !items_ran_out(lab);
+}
 
 /* Call it before all code that uses items. */
 void items_create(struct lab *lab);

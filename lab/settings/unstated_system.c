@@ -253,7 +253,8 @@ static void add_length_with_faults(const struct scenario *scenario, size_t point
 /* The outage of a stalled run lasts until its end, which therefore decides its throughput and availability. */
 static void add_end_of_stall(const struct scenario_file *file, size_t point, struct point_settings *settings)
 {
-	if (scenario_leaves_auto(file, point, "stop.time")) {
+	const struct stop_settings *stop = &scenario_point(file, point)->stop;
+	if (scenario_leaves_auto(file, point, "stop.time") && (stop->is_default || stop->arrivals_ns == SIM_NEVER)) {
 		unstated_add(settings, point, "stop.time", "unset");
 		stored_remark_put(settings, point, "stop.time", "synod chooses the time over which a stalled run is measured");
 	}

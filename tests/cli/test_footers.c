@@ -475,7 +475,7 @@ TEST(the_store_is_blamed_for_its_outages_but_not_for_its_bandwidth)
 TEST(the_end_of_a_run_is_named_if_it_decides_the_length_of_a_stall)
 {
 	write_file("t.yaml", OPEN_LOAD "protocol: pbft\nfaults: [{kind: crash, nodes: [2, 3], from: 1 s}]\n");
-	expect("$SYNOD run t.yaml 2>&1", 0, "\n- `stop.time` is unset");
+	expect("$SYNOD run t.yaml 2>&1", 0, "`stop.time` is unset");
 	expect("$SYNOD run t.yaml --set stop.time=40s 2>&1 | grep stop.time", 1, NULL);
 	expect("$SYNOD run t.yaml --long --set 'faults=[]' --set stop.items=5 | grep 'stop.time\\|node.like'", 1, NULL);
 }

@@ -95,7 +95,7 @@ TEST(a_request_in_flight_is_no_unfinished_work)
 TEST(a_stall_is_reported_once_and_by_its_row)
 {
 	write_file("s.yaml",
-		"validators: 7\nworkload: requests\nstop: {arrivals: 3 s}\nfaults: [{kind: crash, nodes: [4, 5, 6], from: 1 s}]\n"
+		"validators: 7\nworkload: requests\nstop: {arrivals: 30 s}\nfaults: [{kind: crash, nodes: [4, 5, 6], from: 1 s}]\n"
 		"sweep: {protocol: [raft, pbft]}\n");
 	says("-o s.h5 --force", "\npbft (--run 1) is stalled: after 1 s", "runs is stalled");
 	expect("grep -c 'too good' said", 0, "1\n");
@@ -130,7 +130,7 @@ TEST(a_slow_leader_without_heartbeats_is_the_limit)
 TEST(a_throughput_at_the_capacity_is_no_congestion)
 {
 	write_file("s.yaml",
-		"validators: 4\nprotocol: raft\nnode: {send: 600 us, receive: 400 us}\nstop: {arrivals: 2 s}\n"
+		"validators: 4\nprotocol: raft\nnode: {send: 600 us, receive: 400 us}\nstop: {items: 4200}\n"
 		"workload: {kind: requests, client_timeout: off, arrivals: {kind: poisson, rate: 2100 /s}}\n");
 	says("", "the CPUs limit the throughput", "congestion");
 }
@@ -160,7 +160,7 @@ TEST(a_single_run_says_if_its_drawn_attacker_is_the_leader)
 TEST(the_throughput_under_an_overload_is_not_called_the_capacity)
 {
 	write_file("t.yaml",
-		"validators: 3\nprotocol: raft\nnode: {receive: 100 us, send: 100 us}\nstop: {arrivals: 3 s}\n"
+		"validators: 3\nprotocol: raft\nnode: {receive: 100 us, send: 100 us}\nstop: {items: 24000}\n"
 		"workload: {kind: requests, arrivals: 8000 /s, client_timeout: off}\n");
 	expect("COLUMNS=999 $SYNOD run t.yaml 2>&1", 0, "can be well below or above the capacity");
 }

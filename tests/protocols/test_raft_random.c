@@ -38,9 +38,9 @@ static void assert_logs_match(struct cluster *cluster)
 			uint64_t last = x->last < y->last ? x->last : y->last;
 			bool same = false;
 			for (uint64_t i = last; i > 0; i--) {
-				same = same || x->log[i - 1].term == y->log[i - 1].term;
-				assert_true(!same || x->log[i - 1].term == y->log[i - 1].term);
-				assert_true(!same || x->log[i - 1].batch->digest == y->log[i - 1].batch->digest);
+				same = same || raft_entry_at(x, i)->term == raft_entry_at(y, i)->term;
+				assert_true(!same || raft_entry_at(x, i)->term == raft_entry_at(y, i)->term);
+				assert_true(!same || raft_entry_at(x, i)->batch->digest == raft_entry_at(y, i)->batch->digest);
 			}
 		}
 	}

@@ -16,20 +16,13 @@ static void write_scripts(void)
 	expect("rm -f all.h5 && " RUN "arms.yaml --force -o old.h5", 0, NULL);
 }
 
-TEST(an_extension_that_changes_a_shared_default_simulates_all_points_again)
+TEST(a_further_point_with_other_defaults_leaves_the_stored_runs_valid)
 {
 	write_file("s.yaml",
 		"validators: 3\nprotocol: raft\nworkload: {kind: requests, arrivals: 20 /s}\nstop: {items: 50}\n"
 		"sweep: {faults: [[]]}\n");
-	expect(RUN "s.yaml --force -o all.h5 && cp all.h5 old.h5 && rm -f all.h5.1", 0, NULL);
 #define LOSSY "s.yaml --set 'sweep.faults=[[], [{kind: loss, probability: 0.1}]]'"
-	expect(RUN LOSSY " -o all.h5" IS_FRESH(LOSSY) " && cmp old.h5 all.h5.1", 0, "saved as all.h5.1");
-	expect(RUN LOSSY " --set validators=5 -o old.h5", 2, "cannot write old.h5");
-	write_file("t.yaml",
-		"validators: 3\nprotocol: raft\nworkload: {kind: requests, arrivals: 2 /s}\n"
-		"faults: [{kind: crash, nodes: [1]}]\nsweep: {faults.0.from: [1 s, 2 s]}\n");
-#define LATER "t.yaml --set 'sweep.faults.0.from=[1 s, 2 s, 400 s]'"
-	expect(RUN "t.yaml --force -o all.h5 && " RUN LATER " -o all.h5" IS_FRESH(LATER), 0, "saved as all.h5.2");
+	expect(RUN "s.yaml --force -o all.h5 && " RUN LOSSY " -o all.h5" IS_FRESH(LOSSY), 0, "1 of 2 runs are reused");
 }
 
 TEST(scripts_without_parameters_keep_their_own_runs)

@@ -30,8 +30,8 @@ TEST(by_hand)
 	assert_near(kpi(outcome, "latency_sd_s"), sqrt(squares / 5), 1e-12);
 	/* .02 .02 .02 .02 2.02 2.02: type 7 interpolates at (n - 1) p */
 	assert_kpis(outcome, "latency_p50_s = .02, latency_p95_s = 2.02, latency_max_s = 2.02");
-	/* Nothing is answered from 3 s to 5.02 s, and from then to 6.02 s. The first 100 ms of a wait are no outage. */
-	assert_near(kpi(outcome, "availability"), 1 - (1.92 + .9) / 5.02, 1e-12);
+	/* No request tests the service from 2.5 to 3 s, which is 10 % of this short run. */
+	assert_true(isnan(kpi(outcome, "availability")));
 	/* Someone has waited for more than 1 s from 4 s (the third) to 6.02 s (the fourth). */
 	assert_near(kpi(outcome, "served_in_time"), 3 / 5.02, 1e-12);
 	assert_kpis(outcome,
@@ -69,7 +69,6 @@ TEST(unavailable)
 		"faults: [{kind: loss, probability: 1, among: all, from: 1.5 s}]\n");
 	assert_verdict(outcome, "limit");
 	assert_true(kpi(outcome, "simulated_s") == 10);
-	assert_near(kpi(outcome, "availability"), 1.1 / 9, 1e-12); /* from 1 s until 100 ms after the second request */
 	/* The second request arrives at 2 s and is late from 3 s on. As infinite it is half of all latencies. */
 	assert_near(kpi(outcome, "served_in_time"), 2. / 9, 1e-12);
 	assert_kpis(outcome, "recovery_s = nan, decided = 1, latency_p50_s = .02, latency_p50_all_s = nan");
@@ -93,22 +92,22 @@ TEST(in_progress)
 			"within = .75 +- .002, latency_p50_all_s = .04 +- 1e-9"},
 		{"protocol: raft\nkpi: {within: 79 ms}", "5 s", "within = 0"},
 		/* 8 of 199 requests wait when the quorum is lost, the first of them since the acceptance at 1.99 s. 300 more would
-		 * arrive until the end of the run. The availability is 1 - (3.01 - 2 * 0.08) / 4.99. */
+		 * arrive until the end of the run. The allowance is ten delays, so the availability is 1 - (3.01 - 0.2) / 4.99. */
 		{"protocol: raft\nfaults: [{kind: crash, nodes: [2, 3], from: 2 s}]", "5 s",
-			"within = .3828 +- 1e-4, availability = .4289 +- 1e-4, served_in_time = .3988 +- 1e-4, outage_max_s = 3.01 +- 1e-9, "
+			"within = .3828 +- 1e-4, availability = .4369 +- 1e-4, served_in_time = .3988 +- 1e-4, outage_max_s = 3.01 +- 1e-9, "
 			"outage_from_s = 2, throughput_per_s = 38.28 +- .01",
 			"stalled"},
 		{"protocol: raft\nliveness_bound: 3 s\nfaults: [{kind: crash, nodes: [2, 3], from: 2 s}]", "off, items: 300",
-			"within = .6367 +- 1e-4, availability = .4289 +- 1e-4, served_in_time = .3988 +- 1e-4, outage_max_s = 3.01 +- 1e-9",
+			"within = .6367 +- 1e-4, availability = .4369 +- 1e-4, served_in_time = .3988 +- 1e-4, outage_max_s = 3.01 +- 1e-9",
 			"stalled"},
 		{"protocol: raft\nfaults: [{kind: crash, nodes: [2, 3], from: 100 ms}]", "5 s",
 			"within < .0021, latency_p50_all_s = nan, availability = .05 +- .01", "stalled"},
 		/* The outage is the same whether or not a limit ends the run during it. */
 		{"protocol: raft\nfaults: [{kind: rule, message: append-entries, action: drop, from: 2 s}]", "5 s",
-			"availability = .4409 +- 1e-4, served_in_time = .5952 +- 1e-4, outage_max_s = 2.95 +- 1e-9"},
+			"availability = .4489 +- 1e-4, served_in_time = .5952 +- 1e-4, outage_max_s = 2.95 +- 1e-9"},
 		{"protocol: raft\nliveness_bound: 1 s\n"
 		 "faults: [{kind: rule, message: append-entries, action: drop, from: 2 s}]",
-			"5 s", "availability = .4409 +- 1e-4, served_in_time = .5952 +- 1e-4, outage_max_s = 2.95 +- 1e-9",
+			"5 s", "availability = .4489 +- 1e-4, served_in_time = .5952 +- 1e-4, outage_max_s = 2.95 +- 1e-9",
 			"stalled"},
 	};
 	for (size_t r = 0; r < sizeof(rows) / sizeof(rows[0]); r++) {
@@ -553,12 +552,19 @@ TEST(an_outage_that_delays_all_predictions_lowers_the_availability)
 		"completed", "outage_max_s > 3, availability < .3");
 }
 
-/* Each item takes 0.84 s, and only the first one also waits for an election. */
-TEST(slow_predictions_after_an_election_are_no_outages)
+/* A job takes seconds without any outage. The pause takes the quorum away for 25 of 100 s. */
+TEST(slow_items_neither_hide_nor_feign_an_outage)
 {
-	assert_run(
-		run_text(
-			"validators: 4\nprotocol: raft\nworkload: {kind: dimweight, arrivals: {kind: regular, rate: 1 /s}}\nstop: {items: 100}\n"
-			"faults: [{kind: crash, nodes: [0]}, {kind: slow-link, delay: 200 ms}]\n"),
-		"completed", "leader_changes = 1, availability > .97");
+#define JOBS "validators: 5\nprotocol: tendermint\nworkload: {kind: jobs, work: 6 s}\nstop: {time: 100 s}\n"
+	assert_run(run_text(JOBS), "completed", "availability = 1");
+	assert_run(run_text(JOBS "faults: [{kind: pause, nodes: [0, 1, 2], from: 30 s, until: 55 s}]\n"), "completed",
+		"availability = .75 +- .02");
+}
+
+/* The isolated validator never answers its items, while the others answer theirs until the load ends. */
+TEST(a_run_that_stalls_with_unanswered_items_has_no_perfect_service)
+{
+	assert_run(run_text("validators: 5\nprotocol: raft\nworkload: {kind: vector, arrivals: 100 /s}\nstop: {items: 30}\n"
+						"faults: [{kind: isolate, nodes: [4]}]\n"),
+		"stalled", "unanswered = 6, availability = nan, served_in_time = nan, within = .8 +- 1e-9");
 }

@@ -8,6 +8,7 @@
 #include "environment.h"
 #include "apps/kv/kv.h"
 #include "measure/measure.h"
+#include "measure/availability.h"
 #include "measure/outages.h"
 #include "watch/client_promises.h"
 #include "watch/watch.h"
@@ -64,6 +65,7 @@ static int set_up_as(void **state, const char *workload)
 	items_create(lab);
 	watch_start(lab);
 	outages_start(lab);
+	availability_start(lab);
 	transactions_start(lab);
 	environment_start(lab, &(struct run_request){0});
 	replicas_start(lab);

@@ -86,25 +86,47 @@ TEST(a_training_run_lasts_until_its_stop_time)
 	outcome_close(outcome);
 }
 
-TEST(the_points_of_a_sweep_share_their_length)
+/* A minute, unless it would have fewer than 500 or more than a million requests. */
+TEST(each_point_has_the_length_of_its_own_load)
 {
-	struct study *study = study_open(REQUESTS(", arrivals: 300 /s") "faults: [{kind: crash, nodes: [3]}]\n"
-																	"sweep: {faults.0.from: [1 s, 50 s], "
-																	"workload.arrivals.rate: [300 /s, 900 /s]}\n");
+	struct study *study = study_open(REQUESTS("") "sweep: {workload.arrivals: [2 /s, 40 /s, 9000 /s, 50000 /s]}\n");
+	static const int lengths_s[] = {250, 60, 60, 20};
 	for (size_t point = 0; point < 4; point++) {
-		assert_int_equal(stop_of(study, point)->arrivals_ns, 100 * SIM_SECOND);
+		assert_int_equal(stop_of(study, point)->arrivals_ns, lengths_s[point] * SIM_SECOND);
 	}
 	study_close(study);
 }
 
-/* The same outage would weigh less in the longer run that a low load needs for 1,000 items. */
-TEST(a_low_load_shares_the_length_of_a_high_one)
+TEST(a_load_includes_a_burst_of_any_size)
 {
-	struct study *study = study_open(REQUESTS("") "faults: [{kind: crash, nodes: [3], from: 9 s}]\n"
-												  "sweep: {workload.arrivals: [3 /s, 8000 /s]}\n");
-	assert_int_equal(stop_of(study, 0)->arrivals_ns, 25 * SIM_SECOND);
-	assert_int_equal(stop_of(study, 1)->arrivals_ns, 25 * SIM_SECOND);
+	struct study *study = study_open("validators: 4\nprotocol: none\n"
+									 "workload: {arrivals: {kind: burst, size: 3000000, every: 7 s}}\n"
+									 "sweep: {workload.kind: [kv, vector]}\n");
+	for (size_t point = 0; point < 2; point++) {
+		assert_int_equal(stop_of(study, point)->arrivals_ns, 14 * SIM_SECOND);
+	}
 	study_close(study);
+}
+
+/* The CPU executes 50 of the 200 requests in each second. The pause halves the answers during a load of 10 s. */
+TEST(the_throughput_counts_only_the_answers_during_the_load)
+{
+	assert_run(run_text(REQUESTS(", arrivals: 200 /s, client_timeout: off") "node: {execute: 20 ms}\n"), "completed",
+		"throughput_per_s = 50 +- 1, unanswered = 0");
+	assert_run(
+		run_text(REQUESTS(
+			", arrivals: {kind: regular, rate: 20 /s}") "stop: {arrivals: 10 s}\n"
+														"faults: [{kind: pause, nodes: [0, 1, 2], from: 5 s, until: 12 s}]\n"),
+		"completed", "throughput_per_s = 10 +- .2, unanswered = 0");
+}
+
+/* 2 % of the requests are lost on their way, and the default timeout allows for seconds of sending. A request takes 50 ms. */
+TEST(a_request_that_later_ones_overtake_is_sent_again_early)
+{
+	assert_run(
+		run_text("validators: 3\nprotocol: raft\nnetwork: {bandwidth: 8 Mbit/s, loss: 0.02}\nstop: {time: 60 s}\n"
+				 "workload: {kind: requests, clients: 1, size: 6 kB, arrivals: 25 /s}\n"),
+		"completed", "latency_p99_s < 2");
 }
 
 /* The service works for the first half of the load. */
@@ -129,18 +151,6 @@ TEST(an_explicit_length_stays)
 	assert_int_equal(stop_of(study, 0)->items, 7);
 	assert_int_equal(stop_of(study, 0)->arrivals_ns, SIM_NEVER);
 	study_close(study);
-}
-
-TEST(the_points_of_a_sweep_share_their_retransmissions)
-{
-	static const char *const sweeps[] = {"network.loss: [0, 0.1]", "network.loss: [0.1, 0.2]", "validators: [4, 7]"};
-	for (size_t i = 0; i < 3; i++) {
-		struct study *study = study_open(REQUESTS("") "sweep: {%s}\n", sweeps[i]);
-		for (size_t point = 0; point < 2; point++) {
-			assert_int_equal(scenario_point(study->file, point)->network.repetitions == REPETITIONS_ALWAYS, i == 0);
-		}
-		study_close(study);
-	}
 }
 
 /* A retransmission can overtake a late message, so a fault in the last moment would otherwise speed up the whole run. */

@@ -704,7 +704,8 @@ static void assert_same_but_for_costs(const struct outcome *plain, const struct 
 {
 	const char *costs = " bytes bytes_per_item events instances transactions_per_item ";
 	const char *absent = " commit_mean_s commit_p50_s proposer_commit_mean_s messages_per_instance block_time_mean_s "
-						 "commit_p99_s bytes_per_instance false_reject_rate honest_reject_rate shift reports_left_out ";
+						 "commit_p99_s bytes_per_instance false_reject_rate honest_reject_rate shift reports_left_out "
+						 " availability ";
 	const struct kpi_list *list = &plain->summary.schemas->kpis;
 	for (size_t i = 0; i < list->n; i++) {
 		char word[80];
