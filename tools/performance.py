@@ -121,14 +121,6 @@ def networks() -> None:
     print("ethereum: {:.3g} s, {:.0f} MB".format(*run("networks/ethereum-mainnet", repeat=1)))
 
 
-def applications() -> None:
-    for n, items in ((16, 200), (64, 10)):
-        settings = ["bench/pbft-small", "--set", "workload=dimweight", "--set", f"validators={n}",
-                    "--set", f"stop.items={items}"]
-        ratio = run(*settings, repeat=3)[0] / run(*settings, "--set", "protocol.batch_delay=5ms", repeat=3)[0]
-        print(f"with {n} validators, batch_delay is {ratio:.2g} times as fast")
-
-
 def aggregators() -> None:
     """NumPy 2 sorts much faster than Debian 12's NumPy, so the comparison says which one it found."""
     import kernels_numpy
@@ -148,7 +140,7 @@ def queue() -> None:
 
 SECTIONS: dict[str, Callable[[], None]] = {
     section.__name__: section
-    for section in (demo, starting, protocols, sizes, growth, sweeps, replays, networks, applications, aggregators,
+    for section in (demo, starting, protocols, sizes, growth, sweeps, replays, networks, aggregators,
                     queue)
 }
 

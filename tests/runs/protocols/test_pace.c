@@ -1,33 +1,13 @@
-/* The default of `window` where processors and cards cost something (protocols/pace.h): no fixed window and no
+/* Raft's default of `window` where processors and cards cost something (protocols/pace.h): no fixed window and no
  * batch_delay is much better, and where nothing costs anything it is none of the run's business. */
 #include "study.h"
 
 static const char *const busy[] = {
-	/* Requests, at a quarter and at three quarters of what the primary bears. */
-	"validators: 10\nprotocol: pbft\nnetwork: {latency: {kind: uniform, min: 3 ms, max: 9 ms}}\n"
-	"node: {send: 5 us, receive: 15 us, sign: 40 us, verify: 80 us}\nstop: {items: 400}\n"
-	"workload: {kind: requests, clients: 9, arrivals: {kind: poisson, rate: 1500 /s}}\n",
-	"validators: 10\nprotocol: pbft\nnetwork: {latency: {kind: uniform, min: 3 ms, max: 9 ms}}\n"
-	"node: {send: 5 us, receive: 15 us, sign: 40 us, verify: 80 us}\nstop: {items: 1000}\n"
-	"workload: {kind: requests, clients: 9, arrivals: {kind: poisson, rate: 4500 /s}}\n",
-	/* Predictions, that come in bursts. */
-	"validators: 7\nprotocol: pbft\nnetwork: {latency: {kind: lognormal, median: 12 ms, sigma: 0.3}}\n"
-	"node: {send: 20 us, receive: 20 us, sign: 200 us, verify: 150 us}\nstop: {items: 100}\n"
-	"workload: {kind: dimweight, quorum: n, arrivals: {kind: poisson, rate: 60 /s}}\n"
-	"predictor: {kind: linear, cost: 1 ms}\n",
-	/* A thin link, not the processor. */
-	"validators: 13\nprotocol: {kind: pbft, authentication: macs}\n"
-	"network: {latency: {kind: uniform, min: 3 ms, max: 9 ms}, bandwidth: 10 Mbit/s}\nstop: {items: 300}\n"
-	"workload: {kind: requests, clients: 9, arrivals: {kind: poisson, rate: 450 /s}}\n",
 	/* Raft's leader is busy with appends and answers. */
 	"validators: 9\nprotocol: raft\nnetwork: {latency: {kind: uniform, min: 3 ms, max: 9 ms}}\n"
 	"node: {send: 40 us, receive: 40 us, sign: 150 us, verify: 150 us}\nstop: {items: 400}\n"
 	"workload: {kind: requests, clients: 9, arrivals: {kind: poisson, rate: 900 /s}}\n",
-	/* The primary is idle, and a quorum's processors are not. */
-	"validators: 4\nprotocol: pbft\nnetwork: {latency: {kind: uniform, min: 3 ms, max: 9 ms}}\n"
-	"node: {send: 5 us, receive: 15 us, sign: 40 us, verify: 80 us}\nstop: {items: 300}\n"
-	"workload: {kind: requests, clients: 9, arrivals: {kind: poisson, rate: 300 /s}}\n"
-	"faults: [{kind: slow-node, nodes: [1, 3], factor: 12}]\n",
+	/* The leader is idle, and a quorum's processors are not. */
 	"validators: 5\nprotocol: raft\nnetwork: {latency: {kind: uniform, min: 3 ms, max: 9 ms}}\n"
 	"node: {send: 5 us, receive: 15 us, sign: 40 us, verify: 80 us}\nstop: {items: 300}\n"
 	"workload: {kind: requests, clients: 9, arrivals: {kind: poisson, rate: 900 /s}}\n"
@@ -61,24 +41,15 @@ TEST(auto_is_near_the_best)
 /* Not one event is another where processors and cards are free. */
 TEST(nothing_changes_where_nothing_costs)
 {
-	static const char *const free[] = {
-		"protocol: pbft\nworkload: {kind: requests, clients: 9, arrivals: {kind: poisson, rate: 900 /s}}\n"
-		"sweep: {protocol.window: [auto, 200]}\n",
-		"protocol: {kind: pbft, fast_path: on}\nworkload: {kind: dimweight, arrivals: {kind: poisson, rate: 60 /s}}\n"
-		"predictor: linear\nsweep: {protocol.window: [auto, 200]}\n",
+	struct study *study = study_open(
+		"validators: 7\nstop: {items: 200}\nnetwork: {latency: {kind: uniform, min: 3 ms, max: 9 ms}}\n"
 		"protocol: raft\nworkload: {kind: requests, clients: 9, arrivals: {kind: poisson, rate: 900 /s}}\n"
-		"sweep: {protocol.window: [auto, 256]}\n",
-	};
-	for (size_t i = 0; i < sizeof(free) / sizeof(free[0]); i++) {
-		struct study *study = study_open(
-			"validators: 7\nstop: {items: 200}\nnetwork: {latency: {kind: uniform, min: 3 ms, max: 9 ms}}\n%s",
-			free[i]);
-		struct outcome *chosen = study_run(study, 0, 0), *fixed = study_run(study, 1, 0);
-		assert_string_equal(chosen->summary.digest, fixed->summary.digest);
-		outcome_destroy(chosen);
-		outcome_destroy(fixed);
-		study_close(study);
-	}
+		"sweep: {protocol.window: [auto, 256]}\n");
+	struct outcome *chosen = study_run(study, 0, 0), *fixed = study_run(study, 1, 0);
+	assert_string_equal(chosen->summary.digest, fixed->summary.digest);
+	outcome_destroy(chosen);
+	outcome_destroy(fixed);
+	study_close(study);
 }
 
 /* Besu makes a block every two seconds, with requests or without. */
