@@ -378,6 +378,7 @@ void draw_plans(const struct frame *frames, uint64_t seed, struct plans plans, s
 	const uint32_t n_items = 2 + draw_below(&setting, FITTED_PLANNED_ITEMS - 1);
 	*schedule = (struct schedule){.plans = plans, .point = frame->point, .n_events = frame->n_events};
 	schedule->seed = 1 + draw_below(&setting, 1000000);
+	schedule->window = frame_window(frame, schedule->seed);
 	schedule->n_validators = some_size(&roles, frame, plans.is_large);
 	schedule->n_clients = frame->n_clients < FITTED_PLANNED_CLIENTS ? frame->n_clients : FITTED_PLANNED_CLIENTS;
 	schedule->n_items = frame->items.n < n_items ? frame->items.n : n_items;

@@ -35,6 +35,7 @@ struct frame {
 	struct drawing drawing; /* without its stream, parts, validators and span */
 	struct shape shape;     /* of external programs, with the messages that they have sent */
 	bool small_changes;     /* liars can change single fields, since the protocol describes its messages */
+	bool varies_window;     /* the protocol has an automatic window, and the scenario does not set it */
 	bool beyond;            /* schedules exceed what the protocol tolerates */
 	bool heals;             /* a correct protocol accepts every item once all faults have ended */
 	bool outlasts;          /* it also does so while tolerated validators stay faulty */
@@ -58,6 +59,8 @@ struct frame {
 /* Returns a frame for each point, which the caller frees. NULL, with a sentence in `error`: the scenario can't be searched. */
 struct frame *frames_create(const struct scenario_file *file, bool beyond, char error[256]);
 
+/* The `window` of a schedule with this seed. */
+uint32_t frame_window(const struct frame *frame, uint64_t seed);
 /* Is the protocol approximate agreement, in which false values are lies to the protocol? */
 bool frame_exchanges(const struct frame *frame);
 /* Can a schedule replace the network's delays? */

@@ -39,8 +39,9 @@ struct schedule {
 	struct plans plans;
 	uint64_t seed, point;
 	uint32_t n_validators, n_clients, n_items; /* n_clients 0: gateways, one for each validator */
-	uint64_t n_events;                         /* the most; 0: any number */
-	sim_time span_ns;                          /* faults and lies end about then, unless they last for ever */
+	uint32_t window;      /* replaces the protocol's automatic window; 0: the scenario's window stays */
+	uint64_t n_events;    /* the most; 0: any number */
+	sim_time span_ns;     /* faults and lies end about then, unless they last for ever */
 	bool waits_long;      /* a stall must last much longer than the scenario's default `liveness_bound` */
 	bool judges_totality; /* a run that ends with a lagging validator is probed, which takes long */
 	struct parts parts;

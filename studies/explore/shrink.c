@@ -519,7 +519,7 @@ static void replace_chaos(struct shrinker *shrinker)
 	schedule_free(&folded);
 }
 
-/* Tries the seed 1, and the frame's own liveness bound. */
+/* Tries the seed 1, and the frame's own liveness bound and window. */
 static void use_defaults(struct shrinker *shrinker)
 {
 	struct schedule candidate = schedule_copy(shrinker->schedule);
@@ -528,6 +528,11 @@ static void use_defaults(struct shrinker *shrinker)
 	candidate = schedule_copy(shrinker->schedule);
 	candidate.waits_long = false;
 	accept(shrinker, candidate);
+	if (shrinker->schedule->window > 0) {
+		candidate = schedule_copy(shrinker->schedule);
+		candidate.window = 0;
+		accept(shrinker, candidate);
+	}
 }
 
 /* Repeats the small steps until none succeeds. */

@@ -83,6 +83,7 @@ void small_case_schedule(const struct frame *frame, uint64_t number, struct sche
 	*schedule = (struct schedule){.seed = 1,
 		.point = frame->point,
 		.n_validators = frame->sizes[0],
+		.window = frame_window(frame, 1),
 		.n_clients = frame->n_clients < 2 ? frame->n_clients : 2,
 		.n_items = frame->items.n < 4 ? frame->items.n : 4,
 		.n_events = frame->n_events,

@@ -377,6 +377,19 @@ TEST(the_story_of_a_stale_read_tells_the_write)
 		0, "sent");
 }
 
+/* The number of the first ten schedules that have the fixed window. */
+#define COUNT_WINDOWS(options) \
+	"for run in $(seq 0 9); do $SYNOD explore small.yaml --no-learning --show $run " options \
+	"; done | grep -c 'window: 256'"
+
+TEST(the_search_varies_a_window_that_is_not_set)
+{
+	write_file("small.yaml", "validators: 4\nprotocol: pbft\nworkload: {kind: kv, clients: 2}\nstop: {items: 10}\n");
+	expect(COUNT_WINDOWS("") " | grep -x '[1-9]'", 0, NULL);
+	expect(COUNT_WINDOWS("--set protocol.window=auto"), 1, "0\n");
+	expect(COUNT_WINDOWS("--set protocol.window=3"), 1, "0\n");
+}
+
 TEST(a_violation_is_told_with_its_values)
 {
 	write_file("twice.lua", "tolerates = 'f = 0'\nfunction request(t) commit(t + 1, t) commit(1, t) end\n");
