@@ -5,7 +5,7 @@ ALL_TESTS_WITH(make_folder, remove_folder);
 
 /* Validators 0 to 2 lie, and the last two are slow. */
 #define SEVEN \
-	"validators: 7\nprotocol: pbft\naggregator: median\nscorer: none\nnetwork: {latency: 5 ms}\n" \
+	"validators: 7\nprotocol: {kind: pbft, window: 200}\naggregator: median\nscorer: none\nnetwork: {latency: 5 ms}\n" \
 	"faults: [{kind: slow-link, from_nodes: [5, 6], delay: 50 ms}]\n" \
 	"attacks: [{kind: targeted, nodes: [0, 1, 2], offset: 90}]\n"
 #define WALK "stop: {items: 4}\nworkload: {kind: readings, data: {kind: walk, noise: 0.1}, quorum: n}\n"

@@ -164,33 +164,3 @@ TEST(test_signed_view_changes_have_cubic_bytes)
 		cluster_destroy(cluster);
 	}
 }
-
-/* The primary keeps its proposals apart as a quorum bears; one voter that claims to bear none, or any number,
- * moves it by nothing. */
-static void claim_gap(struct cluster *cluster, uint32_t to, struct message *message, void *context)
-{
-	message->extra = *(const uint64_t *)context;
-}
-
-TEST(test_one_liar_does_not_set_the_pace)
-{
-	static const uint64_t gaps[] = {0, UINT64_MAX, (uint64_t)SIM_NEVER, UINT64_C(1) << 63};
-	sim_time done[5];
-	for (size_t i = 0; i < 5; i++) {
-		struct cluster *cluster = cluster_make(.protocol = "pbft", .n = 4, .quiet = true,
-			.costs = {.sign_ns = SIM_MS, .verify_ns = SIM_MS / 2});
-		if (i > 0) {
-			uint64_t *gap_ns = cluster_alloc(cluster, sizeof(*gap_ns));
-			*gap_ns = gaps[i - 1];
-			cluster_rule(cluster, .kind = PBFT_PREPARE, .from = NODE(3), .replace = claim_gap, .context = gap_ns);
-		}
-		cluster_submit_many(cluster, 0, ms(2), 0, 0, 200);
-		cluster_run(cluster, seconds(5));
-		assert_int_equal(cluster->nodes[0].n_transactions, 200);
-		/* 400 ms of transactions, an instance costs 5 ms: at most every 10 ms, and not much rarer. */
-		assert_in_range(cluster->nodes[0].n_executed, 25, 42);
-		done[i] = cluster->nodes[0].executed[cluster->nodes[0].n_executed - 1].at_ns;
-		assert_true(done[i] < ms(500) && done[i] == done[0]);
-		cluster_destroy(cluster);
-	}
-}

@@ -85,7 +85,7 @@ TEST(test_conflict_at_one_backup)
 /* Within one batch, too; and what may touch anything never goes fast, nor does anything beside it. */
 TEST(test_what_never_goes_fast)
 {
-	struct cluster *cluster = cluster_make(.protocol = "pbft batch=2 batch_delay=1ms fast_path=on", .n = 4,
+	struct cluster *cluster = cluster_make(.protocol = "pbft window=200 batch=2 batch_delay=1ms fast_path=on", .n = 4,
 		.key = last_digit);
 	cluster_submit(cluster, 0, 0, 7);
 	cluster_submit(cluster, 0, 0, 17);

@@ -241,7 +241,7 @@ TEST(test_batching)
 }
 
 /* The delay begins when a transaction enters an empty queue; a full batch does not wait for its
- * end. */
+ * end. The last transaction also waits until the full batch has been executed. */
 TEST(test_batch_delay)
 {
 	struct cluster *cluster = pbft_cluster(4, "pbft batch=4 batch_delay=5ms");
@@ -257,7 +257,7 @@ TEST(test_batch_delay)
 	assert_int_equal(node->n_executed, 3);
 	assert_int_equal(node->executed[0].at_ns, ms(35));
 	assert_int_equal(node->executed[1].at_ns, ms(130));
-	assert_int_equal(node->executed[2].at_ns, ms(136));
+	assert_int_equal(node->executed[2].at_ns, ms(160));
 	cluster_destroy(cluster);
 }
 

@@ -130,7 +130,7 @@ TEST(test_commit_after_a_fallback_is_repeated)
 
 TEST(test_lost_forwarded_request_is_repeated)
 {
-	struct cluster *cluster = lossy_cluster(4, "");
+	struct cluster *cluster = lossy_cluster(4, "window=200");
 	size_t rule = cluster_rule(cluster, .kind = MESSAGE_REQUEST, .from = NODE(2), .max = 1, .do_drop = true);
 	cluster_submit(cluster, 0, 2, 7);
 	cluster_submit(cluster, ms(1), 2, 8);
@@ -301,8 +301,8 @@ TEST(test_nacks_do_not_multiply_messages)
 /* The attacker asks for the one large batch among 50 small ones. */
 TEST(test_nacks_do_not_multiply_bytes)
 {
-	struct cluster *cluster = cluster_make(.protocol = "pbft view_timeout=100s batch_delay=1ms", .n = 4, .loss = 1e-15,
-		.transaction_bytes = 1000);
+	struct cluster *cluster = cluster_make(.protocol = "pbft window=200 view_timeout=100s batch_delay=1ms", .n = 4,
+		.loss = 1e-15, .transaction_bytes = 1000);
 	cluster_submit_many(cluster, 0, ms(10), 0, 0, 50);
 	cluster_submit_many(cluster, ms(500), 0, 0, 50, 400);
 	flood_with_nacks(cluster, 3, 51, 1, seconds(2));

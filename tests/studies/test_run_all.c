@@ -169,7 +169,7 @@ TEST(sweeps)
  * the scenario changes. Here only costs that come to nothing differ, and the way messages are delivered. */
 TEST(common_random_numbers)
 {
-	struct study *study = study_open("seed: 3\nstop: {items: 40}\nvalidators: 4\nprotocol: pbft\n"
+	struct study *study = study_open("seed: 3\nstop: {items: 40}\nvalidators: 4\nprotocol: {kind: pbft, window: 200}\n"
 									 "network: {latency: {kind: exponential, mean: 20 ms}}\n"
 									 "workload: {kind: requests, arrivals: {kind: poisson, rate: 20 /s}}\n"
 									 "record: [decisions]\n"

@@ -215,10 +215,10 @@ TEST(test_slow_primary)
 		double later_s;
 	} cases[] = {
 		/* 1 s less four times 10 ms */
-		{"pbft", "auto", .96},
-		{"{kind: pbft, view_timeout: 300 ms}", "auto", .26},
-		{"{kind: pbft, view_timeout: 60 ms}", "auto", .03}, /* at least half */
-		{"pbft", "120 ms", .12},
+		{"{kind: pbft, window: 200}", "auto", .96},
+		{"{kind: pbft, window: 200, view_timeout: 300 ms}", "auto", .26},
+		{"{kind: pbft, window: 200, view_timeout: 60 ms}", "auto", .03}, /* at least half */
+		{"{kind: pbft, window: 200}", "120 ms", .12},
 	};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		char attacks[100];

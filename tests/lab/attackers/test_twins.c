@@ -35,8 +35,8 @@ TEST(test_twins)
 /* Clients are no validators and have no twins: a rule that looks at what they send. */
 TEST(test_twins_and_a_rule_for_clients)
 {
-	struct outcome *outcome = attacked("pbft", 4, "{kind: constant, value: 10 ms}", "clients: 8", 40,
-		"[{kind: twins, nodes: [3]}]", "faults: [{kind: rule, message: request, action: delay, delay: 5 ms}]\n");
+	struct outcome *outcome = attacked("{kind: pbft, window: 200}", 4, "{kind: constant, value: 10 ms}", "clients: 8",
+		40, "[{kind: twins, nodes: [3]}]", "faults: [{kind: rule, message: request, action: delay, delay: 5 ms}]\n");
 	assert_safe(outcome);
 	assert_true(kpi(outcome, "latency_mean_s") == .055);
 	outcome_close(outcome);

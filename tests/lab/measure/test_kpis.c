@@ -82,7 +82,8 @@ TEST(in_progress)
 		const char *settings, *time, *kpis, *verdict; /* verdict: NULL: completed */
 	} rows[] = {
 		{"protocol: raft", "5 s", "within = 1, latency_p50_all_s = .08 +- 1e-9, availability = 1"},
-		{"protocol: pbft", "5.005 s", "within = 1, latency_p50_all_s = .1 +- 1e-9, availability = 1"},
+		{"protocol: {kind: pbft, window: 200}", "5.005 s",
+			"within = 1, latency_p50_all_s = .1 +- 1e-9, availability = 1"},
 		/* Half of the requests are in progress. */
 		{"protocol: raft", "150 ms", "within = 1, latency_p50_all_s = .08 +- 1e-9, unanswered = 7"},
 		/* All have waited for less than the limit. */

@@ -39,8 +39,9 @@ TEST(blocks_keep_their_gas_limit)
 /* Each request is a batch. With room for one, the third batch waits for two round trips. */
 TEST(a_full_queue_holds_batches_back)
 {
-	static const char text[] = "validators: 4\nprotocol: pbft\nmempool: {kind: batches, size: 1 B, queue: %d}\n"
-							   "workload: {kind: requests, outstanding: 3}\nstop: {items: 3}\n%s";
+	static const char text[] =
+		"validators: 4\nprotocol: {kind: pbft, window: 200}\nmempool: {kind: batches, size: 1 B, queue: %d}\n"
+		"workload: {kind: requests, outstanding: 3}\nstop: {items: 3}\n%s";
 	assert_run(run_text(text, 3, ""), "completed", "latency_max_s = .07 +- 1e-9");
 	assert_run(run_text(text, 2, ""), "completed", "latency_max_s = .09 +- 1e-9");
 	assert_run(run_text(text, 1, ""), "completed", "latency_max_s = .11 +- 1e-9, batch_quorum_mean_s = .04 +- 1e-9");

@@ -57,11 +57,11 @@ TEST(agrees_with_runs)
 	agrees("latency_mean_s", 1,
 		"stop: {items: 50}\nvalidators: 5\nnetwork: {latency: regions}\n"
 		"workload: {kind: requests, arrivals: {kind: poisson, rate: 300 /s}}\n"
-		"sweep: {protocol: [none, central, raft, pbft]}\n");
+		"sweep: {protocol: [none, central, raft, {kind: pbft, batch: 1}]}\n");
 	agrees("latency_mean_s", 100,
 		"stop: {items: 20}\nvalidators: 7\nworkload: requests\n"
 		"network: {latency: {kind: exponential, mean: 50 ms}}\n"
-		"sweep: {protocol: [none, central, raft, pbft, tendermint, qbft]}\n");
+		"sweep: {protocol: [none, central, raft, {kind: pbft, window: 200}, tendermint, qbft]}\n");
 	agrees("commit_mean_s", 300,
 		"stop: {items: 1}\nvalidators: 7\nworkload: requests\n"
 		"network: {latency: {kind: lognormal, median: 50 ms, sigma: 0.5}}\n"
@@ -72,6 +72,15 @@ TEST(agrees_with_runs)
 		"protocol: {kind: nakamoto, interval: 1 s, confirmations: 1, batch: 1}\n"
 		"network: {latency: {kind: constant, value: 10 ms}}\n"
 		"sweep: {workload.arrivals.rate: [0.3 /s, 0.8 /s, 1.2 /s]}\n");
+}
+
+/* A request may arrive before the primary has executed the previous instance, unless it is the only one. */
+TEST(no_latency_is_known_if_the_leader_holds_requests)
+{
+#define HELD "validators: 4\nprotocol: pbft\nnetwork: {latency: %s}\nstop: {items: %d}\nworkload: {kind: requests%s}\n"
+	assert_true(isnan(theory("latency_mean_s", HELD, "10 ms", 50, ", arrivals: 80 /s").value));
+	assert_true(isnan(theory("latency_mean_s", HELD, "{kind: exponential, mean: 10 ms}", 50, "").value));
+	assert_near(theory("latency_mean_s", HELD, "10 ms", 1, ", arrivals: 80 /s").value, .05, 1e-12);
 }
 
 /* The numbers of tests/runs/network/test_delays.c, whose runs are held to the same ones. */

@@ -96,7 +96,7 @@ TEST(random_arrivals_keep_their_rate_and_spread)
 
 TEST(limits_and_closed_loops_count_real_requests)
 {
-	assert_run(run_text("validators: 4\nprotocol: pbft\nstop: {items: 200}\n"
+	assert_run(run_text("validators: 4\nprotocol: {kind: pbft, window: 200}\nstop: {items: 200}\n"
 						"workload: {kind: requests, bundle: 10, outstanding: 20, queue: 100}\n"),
 		"completed", "decided = 200, throughput_per_s = 400 +- 1e-6");
 }

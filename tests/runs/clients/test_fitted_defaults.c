@@ -94,7 +94,7 @@ TEST(early_copies_do_not_feed_a_queue)
 TEST(a_slow_system_gets_the_time_for_all_requests_of_a_waiting_client)
 {
 	static const char *const causes[] = {"protocol: hotstuff\nnetwork: {latency: 120 ms}",
-		"protocol: pbft\nattacks: [{kind: slow-primary, nodes: [0]}]"};
+		"protocol: {kind: pbft, window: 200}\nattacks: [{kind: slow-primary, nodes: [0]}]"};
 	for (size_t i = 0; i < 2; i++) {
 		assert_run(run_text("validators: 4\nworkload: requests\n%s\n", causes[i]), "completed",
 			"decided = 1000, simulated_s > 900");

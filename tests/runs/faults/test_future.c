@@ -68,7 +68,7 @@ TEST(a_restarted_replica_of_eventual_serves_a_contract_again)
 /* Item 11 arrives at validator 3 at 1.2 s, and no protocol decides it within 5 ms. */
 TEST(an_open_item_leaves_a_validator_that_begins_to_attack)
 {
-	static const char *const cases[][2] = {{"pbft", "silent"}, {"none", "random"}};
+	static const char *const cases[][2] = {{"{kind: pbft, window: 200}", "silent"}, {"none", "random"}};
 	for (size_t i = 0; i < 2; i++) {
 		struct outcome *outcome = run_text(
 			FORTY "protocol: %s\nattacks: [{kind: %s, nodes: [3], from: 1.205 s}]\n", cases[i][0], cases[i][1]);
@@ -82,7 +82,7 @@ TEST(an_open_item_leaves_a_validator_that_begins_to_attack)
 TEST(a_restarted_validator_serves_when_it_has_caught_up)
 {
 	struct outcome *outcome = run_text(
-		FORTY "protocol: pbft\nfaults: [{kind: crash, nodes: [3], from: 1 s, until: 2 s}, "
+		FORTY "protocol: {kind: pbft, window: 200}\nfaults: [{kind: crash, nodes: [3], from: 1 s, until: 2 s}, "
 			  "{kind: isolate, nodes: [3], from: 1 s, until: 3 s}]\n");
 	assert_int_equal(n_served(outcome, 3, 1, 3), 0);
 	assert_run(outcome, "completed", "latency_max_s < .13");

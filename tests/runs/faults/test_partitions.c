@@ -152,12 +152,14 @@ TEST(leader_hunted)
 
 /* A leader that is heard and hears nothing: in plain Raft its heartbeats keep all others from standing for
  * election, and nothing is committed any more (the paper's remedy is check-quorum). PBFT's backups need
- * no vote of their primary. */
+ * no vote of their primary, but they replace one that waits for its previous instance. */
 TEST(deaf_leader)
 {
 	const char *faults = "{kind: cut, to_nodes: [0], from: 2 s}";
 	assert_run(
 		run_links("{kind: raft, check_quorum: off, pre_vote: off, election_timeout: [150 ms, 300 ms]}", 5, faults),
 		"stalled: no progress for 30 s", "leader_changes = 0");
-	assert_run(run_links("{kind: pbft, view_timeout: 500 ms}", 4, faults), "completed", "leader_changes = 0");
+	assert_run(
+		run_links("{kind: pbft, view_timeout: 500 ms, window: 200}", 4, faults), "completed", "leader_changes = 0");
+	assert_run(run_links("{kind: pbft, view_timeout: 500 ms}", 4, faults), "completed", "leader_changes = 1");
 }

@@ -138,7 +138,7 @@ TEST(wide_area)
 	}
 
 	struct outcome *outcome = run_text("seed: 1\nstop: {items: 60}\nvalidators: 4\n"
-									   "protocol: {kind: pbft, reply_quorum: 3}\nnetwork:\n"
+									   "protocol: {kind: pbft, window: 200, reply_quorum: 3}\nnetwork:\n"
 									   "  latency:\n"
 									   "    kind: regions\n"
 									   "    matrix: aws-bftsmart\n"

@@ -104,7 +104,7 @@ TEST(delays_of_faults_and_windows)
 
 TEST(execution_limits_the_throughput)
 {
-	static const char *const protocols[] = {"raft", "{kind: pbft, tentative: on}"};
+	static const char *const protocols[] = {"raft", "{kind: pbft, window: 200, tentative: on}"};
 	for (size_t i = 0; i < 2; i++) {
 		assert_run(run_text("validators: 4\nprotocol: %s\nstop: {time: 2 s}\nnode: {execute: 10 ms}\n"
 							"workload: {kind: kv, reads: 0, clients: 16}\n",

@@ -182,12 +182,13 @@ TEST(fake_identities_do_not_take_the_places_of_honest_reports)
 		"completed", "outside_honest = 0");
 }
 
-/* PBFT needs four delays, and a grace period would add eight. */
+/* A pipelined PBFT needs four delays, and a grace period would add eight. */
 TEST(no_item_waits_for_the_identities_of_an_inactive_attack)
 {
 	assert_run(
-		run_text("validators: 5\nprotocol: pbft\nworkload: {kind: dimweight, identities: open}\nstop: {items: 50}\n"
-				 "attacks: [{kind: sybil, nodes: [0], identities: 3, from: 0.2 s, until: 0.3 s}]\n"),
+		run_text(
+			"validators: 5\nprotocol: {kind: pbft, window: 200}\nworkload: {kind: dimweight, identities: open}\nstop: {items: 50}\n"
+			"attacks: [{kind: sybil, nodes: [0], identities: 3, from: 0.2 s, until: 0.3 s}]\n"),
 		"completed", "latency_max_s < .041");
 }
 

@@ -228,7 +228,7 @@ TEST(pbft_tentative_and_read_only)
 static struct outcome *fast(int n, double conflict, const char *faults)
 {
 	return right(run_text(NETWORK "validators: %d\nstop: {items: 40}\n"
-								  "protocol: {kind: pbft, fast_path: on, view_timeout: 1 s}\n"
+								  "protocol: {kind: pbft, window: 200, fast_path: on, view_timeout: 1 s}\n"
 								  "workload: {kind: requests, clients: 2, conflict: %g}\n%s",
 		n, conflict, faults));
 }

@@ -30,7 +30,7 @@ TEST(random_victims)
  * and at most 300 ms more. */
 TEST(messages_are_held_for_a_limited_time)
 {
-	assert_run(run_against("pbft", "delay: 300 ms"), "completed",
+	assert_run(run_against("{kind: pbft, window: 200}", "delay: 300 ms"), "completed",
 		"decided > 70, leader_changes = 0, latency_mean_s > 0.2, latency_max_s < 0.42");
 }
 

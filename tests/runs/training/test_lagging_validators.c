@@ -43,15 +43,15 @@ TEST(a_follower_that_has_returned_is_not_awaited)
 	for (int follower = 1; follower < 7; follower++) {
 		char fault[100];
 		snprintf(fault, sizeof(fault), "{kind: isolate, nodes: [%d], from: 1 s, lasts: 4 s}", follower);
-		assert_run(
-			run_text(TRAINING SMALL "rounds: 75, quorum: 5}\n", "pbft", fault), "completed", "outage_max_s < .151");
+		assert_run(run_text(TRAINING SMALL "rounds: 75, quorum: 5}\n", "{kind: pbft, window: 200}", fault), "completed",
+			"outage_max_s < .151");
 	}
 }
 
 /* The follower hears of each round two seconds late. No wait is longer than the first round. */
 TEST(a_follower_far_behind_is_passed_over)
 {
-	assert_run(run_text(TRAINING SMALL "rounds: 60, quorum: 5}\n", "pbft",
+	assert_run(run_text(TRAINING SMALL "rounds: 60, quorum: 5}\n", "{kind: pbft, window: 200}",
 				   "{kind: slow-link, to_nodes: [4], delay: 2 s, from: 1 s}"),
 		"completed", "outage_max_s < .151");
 }

@@ -127,9 +127,10 @@ TEST(neither_the_protocol_nor_a_lost_relay_changes_the_model)
 TEST(reputation_and_rewards_follow_the_client)
 {
 	struct outcome *outcome = run_text(
-		BFT TINY ", population: 30, cohort: 9, reputation: on, compute: 100 ms}\n"
-				 "attacks: [{kind: sign-flip, nodes: [7, 29], factor: 50}]\nscorer: mad\naggregator: mean\n"
-				 "rewards: {kind: proportional, epochs: 5}\nstop: {items: 40}\nrecord: [cohorts, rewards, scores]\n");
+		"validators: 4\nprotocol: {kind: pbft, window: 200}\n" TINY
+		", population: 30, cohort: 9, reputation: on, compute: 100 ms}\n"
+		"attacks: [{kind: sign-flip, nodes: [7, 29], factor: 50}]\nscorer: mad\naggregator: mean\n"
+		"rewards: {kind: proportional, epochs: 5}\nstop: {items: 40}\nrecord: [cohorts, rewards, scores]\n");
 	const enum table_id cohorts = table_called(outcome, "cohorts"), rewards = table_called(outcome, "rewards");
 	double reputations[30] = {0}, honest_sum = 0;
 	int64_t n_accepted = 0;

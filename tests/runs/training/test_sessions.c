@@ -149,7 +149,7 @@ TEST(old_gradients_and_predictions_make_room)
 		{"vector, dims: 16, arrivals: {kind: poisson, rate: 50 /s}", 12000, 9},
 	};
 #define LONG_RUN \
-	"validators: 4\nprotocol: pbft\nnetwork: {latency: {kind: exponential, min: 1 ms, mean: 5 ms}}\naggregator: mean\n" \
+	"validators: 4\nprotocol: {kind: pbft, window: 200}\nnetwork: {latency: {kind: exponential, min: 1 ms, mean: 5 ms}}\naggregator: mean\n" \
 	"workload: {kind: %s}\nstop: {items: %d, memory: %d MiB}\n"
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		const char *name = cases[i].workload[0] == 'f' ? "loss" : "mae";
