@@ -99,7 +99,7 @@ TEST(a_board_whose_reports_come_in_time_is_no_limit)
 {
 	write_file("all.yaml",
 		"validators: 4\nprotocol: pbft\nnode: {like: {first: server, count: 3, others: board}}\nstop: {items: 500}\n"
-		"workload: {kind: readings, data: {kind: walk, noise: 2, every: 0.5 ms}, quorum: n}\n");
+		"workload: {kind: readings, data: {kind: walk, noise: 2, every: 0.2 ms}, quorum: n}\n");
 	expect("$SYNOD run all.yaml" ONE_LINE, 0, "validator 3 is the busiest, but it does not limit the throughput");
 	expect("$SYNOD why all.yaml | grep -c 'limits the'", 1, "0\n");
 	expect("$SYNOD why all.yaml --set 'node.sign=[0s, 0s, 0s, 5ms]'", 0, "validator 3, a board that votes, limits");

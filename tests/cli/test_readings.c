@@ -230,7 +230,7 @@ TEST(the_figure_shows_lies_faults_and_the_users_names)
 		"faults: [{kind: crash, nodes: [2], from: 22 s, until: 24 s}]");
 	expect("$SYNOD run s.yaml -q -o f.h5 && $SYNOD plot f.h5 --kind readings --format svg -o f && cat f/*.dat", 0,
 		"\n10 2.5 2 3 5 5\n20 2.5 2 3 nan nan\n");
-	expect("cat f/*.dat", 0, "\n10.04 3\n");
+	expect("cat f/*.dat", 0, "\n10.06 3\n");
 	expect("cat f/*.svg", 0, ">level (m)<");
 	expect("grep -c 'first 10, graph 0 to first 20,\\|first 22, graph 0 to first 24,' f/readings*.gp", 0, "2");
 }

@@ -5,7 +5,7 @@ ALL_TESTS_WITH(make_folder, remove_folder);
 
 /* Validators 0 and 1 lie with 30 % of the stake, but with 60 % of that of the first five. The last two are slow. */
 #define SCENARIO \
-	"validators: 7\nprotocol: pbft\nstakes: [2, 4, 1, 1, 2, 5, 5]\naggregator: weighted-median\n" \
+	"validators: 7\nprotocol: {kind: pbft, window: 200}\nstakes: [2, 4, 1, 1, 2, 5, 5]\naggregator: weighted-median\n" \
 	"network: {latency: 5 ms}\nfaults: [{kind: slow-link, from_nodes: [5, 6], delay: 50 ms}]\n"
 #define LIARS "attacks: [{kind: targeted, nodes: [0, 1], offset: 40}]\n"
 #define STILL "workload: {kind: readings, data: {kind: walk, sd: 0, noise: 0}}\nstop: {items: 3}\n"
