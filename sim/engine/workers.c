@@ -93,7 +93,7 @@ static sim_time verified_at(struct world *world, uint32_t whom, const struct mes
 }
 
 /* The time at which a validator's worker can handle a copy that arrives now. */
-static sim_time received_at(struct world *world, uint32_t whom, const struct message *copy)
+static sim_time received_at(struct world *world, uint32_t whom, const struct message *copy, uint32_t n_sharing)
 {
 	const struct port *port = &world->ports[whom];
 	struct worker *worker = worker_at(world, whom, message_worker(copy));
@@ -101,7 +101,8 @@ static sim_time received_at(struct world *world, uint32_t whom, const struct mes
 	if (world->ns_per_byte > 0) {
 		sim_time sent_for_ns = copy->from < world->n_validators ? wire_ns(&world->ports[copy->from], copy->size_bytes)
 																: 0;
-		at = card_book(world, &worker->card, &worker->ingress_until, at - sent_for_ns, wire_ns(port, copy->size_bytes));
+		const sim_time first_ns = at - times_or_never(sent_for_ns, n_sharing);
+		at = card_book(world, &worker->card, &worker->ingress_until, first_ns, wire_ns(port, copy->size_bytes));
 	}
 	at = thread_work(
 		&worker->receives, &world->nodes[whom], at, receive_ns(world, port->costs, copy), message_weight(world, copy));
@@ -115,9 +116,10 @@ void worker_arrive(struct world *world, uint32_t whom, uint32_t index)
 	if (net_takes(world, whom, index)) {
 		return;
 	}
+	const uint32_t n_sharing = packet_n_sharing(packet);
 	packet->next_free = world->nodes[whom].n_downs & DOWNS_MASK;
 	if (whom < world->n_validators) {
-		queue_push(&world->traffic->queue, received_at(world, whom, &packet->message),
+		queue_push(&world->traffic->queue, received_at(world, whom, &packet->message, n_sharing),
 			handle_make(EVENT_WORKER_HANDLE, whom, index));
 	} else {
 		worker_handle(world, whom, index);

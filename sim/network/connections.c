@@ -1,5 +1,5 @@
-/* Connections: a model of TCP with one record for each sender, receiver and worker, and without packets. A copy that has
- * left the sender's card passes four steps:
+/* Connections: a model of TCP with one record for each sender, receiver and worker, and without packets. The copies of a
+ * multicast share the sender's card, and therefore finish together (connections_send). Each copy then passes four steps:
  *
  * 1. The window. A byte leaves when the byte that is one window before it has been acknowledged. With slow start, the
  *    congestion window (slow_start.h) applies if it is smaller.
@@ -60,6 +60,14 @@ struct copy {
 	uint32_t n_duplicates;
 };
 
+/* A copy whose time in the card is not known yet, because it depends on the other copies of its message. */
+struct added_copy {
+	uint32_t to, packet;
+	sim_time left_ns,
+		wire_ns; /* if the card transmitted one copy at a time: when it would leave, and how long it would take */
+	struct shaping shaping;
+};
+
 /* Bytes under way. */
 struct sent_bytes {
 	sim_time acknowledged_ns;
@@ -94,7 +102,9 @@ struct connections {
 		uint64_t key;
 		struct connection *connection; /* NULL: the slot is free */
 	} * slots;
-	size_t n, capacity; /* a power of two */
+	size_t n, capacity;       /* a power of two */
+	struct added_copy *added; /* a stack, since a shaper may send a message of its own between two copies */
+	size_t n_added, added_capacity;
 };
 
 void connections_start(struct world *world)
@@ -404,7 +414,9 @@ static void pass_nagle(
 	}
 }
 
-void connection_send(struct world *world, uint32_t to, uint32_t packet, sim_time left_ns, const struct shaping *shaping)
+/* The card transmits the copy's first byte at first_ns, and its last one at left_ns. */
+static void connection_send(struct world *world, uint32_t to, uint32_t packet, sim_time first_ns, sim_time left_ns,
+	const struct shaping *shaping)
 {
 	const struct connections *all = world->connections;
 	const struct message *message = &packet_at(world, packet)->message;
@@ -424,10 +436,6 @@ void connection_send(struct world *world, uint32_t to, uint32_t packet, sim_time
 	if (has_window || connection->has_nagle || all->loss > 0) {
 		copy.back_ns = world_way_ns(world, to, message->from, message->number);
 	}
-	sim_time first_ns = left_ns;
-	if (message->from < world->n_validators && left_ns != SIM_NEVER) {
-		first_ns = later_of(world->now, left_ns - wire_ns(&world->ports[message->from], message->size_bytes));
-	}
 	if (connection->congestion != NULL) {
 		first_ns = pass_window(world, connection, connection->congestion, &copy, first_ns, message->size_bytes);
 	} else if (has_window) {
@@ -440,5 +448,48 @@ void connection_send(struct world *world, uint32_t to, uint32_t packet, sim_time
 		pass_nagle(world, connection, &copy, first_ns, message->size_bytes);
 	} else {
 		transmit(world, connection, &copy, first_ns);
+	}
+}
+
+void connections_add(struct world *world, uint32_t to, uint32_t packet, sim_time left_ns, const struct shaping *shaping)
+{
+	struct connections *all = world->connections;
+	const struct message *message = &packet_at(world, packet)->message;
+	const bool has_card = message->from < world->n_validators;
+	const sim_time takes_ns = has_card ? wire_ns(&world->ports[message->from], message->size_bytes) : 0;
+	if (all->n_added == all->added_capacity) {
+		all->added = arena_grow(
+			&world->arena, all->added, sizeof(*all->added), all->n_added, all->n_added + 1, &all->added_capacity);
+	}
+	all->added[all->n_added++] = (struct added_copy){to, packet, left_ns, takes_ns, *shaping};
+}
+
+void connections_send(struct world *world, uint32_t n)
+{
+	struct connections *all = world->connections;
+	assert(n > 0);
+	assert(n <= all->n_added);
+	all->n_added -= n;
+	const struct added_copy *copies = all->added + all->n_added;
+	sim_time shared_ns = copies[0].wire_ns, together_ns = copies[0].left_ns;
+	for (uint32_t i = 1; i < n; i++) {
+		shared_ns = sim_time_add(shared_ns, copies[i].wire_ns);
+		together_ns = sim_time_add(together_ns, copies[i].wire_ns);
+	}
+	/* Receivers' cards keep their gaps for this long. */
+	world->traffic->longest_wire_ns = later_of(world->traffic->longest_wire_ns, shared_ns);
+	for (const struct added_copy *copy = copies; copy < copies + n; copy++) {
+		if (copy->shaping.dropped != NULL) {
+			continue;
+		}
+		/* A processor that is slower than the card can still make a copy later than the others. */
+		const sim_time left_ns = later_of(copy->left_ns, together_ns);
+		const sim_time first_ns = left_ns == SIM_NEVER ? SIM_NEVER : later_of(world->now, left_ns - shared_ns);
+		struct packet *packet = packet_at(world, copy->packet);
+		if (world->may_crash && left_ns > world->now) {
+			outbox_add(world, &packet->message, copy->to, left_ns);
+		}
+		packet->next_free = PACKET_SHARED + n;
+		connection_send(world, copy->to, copy->packet, first_ns, left_ns, &copy->shaping);
 	}
 }

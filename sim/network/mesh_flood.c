@@ -137,7 +137,7 @@ static sim_time pass_card(struct mesh_network *network, struct node *node, uint3
 		return world->now;
 	}
 	receive_duplicates(network, node->id);
-	return card_receive_copy(world, node, from, size_bytes);
+	return card_receive_copy(world, node, from, size_bytes, 1);
 }
 
 /* Gives the processor the work for a message: its signatures, and the sending and receiving of all its copies. Cores share

@@ -159,6 +159,84 @@ TEST(test_the_card_and_the_window_work_side_by_side)
 	EXPECT(host, 210 * MS);
 }
 
+/* Validators whose cards need 1 ms for 1000 bytes. A signature takes 2 ms. */
+static struct host *narrow(uint32_t n, sim_time delay_ns, int64_t window_bytes)
+{
+	static struct host_latency latency;
+	latency = host_constant(delay_ns);
+	struct world_settings settings = host_settings(n, &latency);
+	settings.bandwidth_bps = 8e6;
+	settings.costs.sign_ns = 2 * MS;
+	settings.transport = &(struct transport_settings){false, window_bytes};
+	return host_create(&settings);
+}
+
+/* Runs the world, expects n messages that all arrive at at_ns, and destroys it. */
+static void expect_together(struct host *host, size_t n, sim_time at_ns)
+{
+	world_run(&host->world);
+	assert_int_equal(host->n, n);
+	for (size_t i = 0; i < n; i++) {
+		assert_int_equal(host->trace[i].at, at_ns);
+	}
+	host_destroy(host);
+}
+
+/* Four copies of 7 ms each share the card. */
+TEST(test_the_copies_of_a_multicast_finish_together)
+{
+	struct host *host = narrow(5, 10 * MS, INT64_MAX);
+	host_send(host, 1, NODE_NONE, KIND, 7000, 0);
+	expect_together(host, 4, (2 + 28 + 10) * MS);
+}
+
+/* Each card receives four copies at a quarter of its bandwidth, so none of them has to wait there. */
+TEST(test_shared_copies_also_share_the_receivers_card)
+{
+	struct host *host = narrow(5, 10 * MS, INT64_MAX);
+	for (uint32_t from = 0; from < 5; from++) {
+		host_send(host, from, NODE_NONE, KIND, 7000, 0);
+	}
+	expect_together(host, 20, (2 + 28 + 10) * MS);
+}
+
+/* Two connections need 20 ms for their first windows. Each of the two further windows takes a round trip of 100 ms. */
+TEST(test_the_windows_of_a_multicast_open_with_its_first_byte)
+{
+	struct host *host = narrow(3, 50 * MS, 10000);
+	host_send(host, 0, NODE_NONE, KIND, 30000, 0);
+	expect_together(host, 2, (2 + 20 + 200 + 50) * MS);
+}
+
+static void withhold_and_drop(
+	void *context, struct node *from, uint32_t to, struct message *copy, struct shaping *shaping)
+{
+	shaping->unsent = to == 2;
+	shaping->dropped = to == 4 ? "lost" : NULL;
+}
+
+TEST(test_a_dropped_copy_shares_the_card_and_a_withheld_one_does_not)
+{
+	struct host *host = narrow(5, 10 * MS, INT64_MAX);
+	struct shaper shaper = {.shape = withhold_and_drop};
+	world_add_shaper(&host->world, &shaper);
+	host_send(host, 0, NODE_NONE, KIND, 7000, 0);
+	expect_together(host, 2, (2 + 21 + 10) * MS);
+}
+
+/* Workers do not sign. */
+TEST(test_the_copies_of_a_worker_finish_together)
+{
+	struct host *host = narrow(3, 10 * MS, INT64_MAX);
+	workers_start(&host->world, 1, host->ops.receive);
+	for (uint32_t from = 0; from < 3; from++) {
+		struct node *node = &host->world.nodes[from];
+		const uint32_t others[] = {(from + 1) % 3, (from + 2) % 3};
+		worker_send(node, 0, others, 2, node_message(node, MESSAGE_WORKER, CLASS_AGREEMENT, 6000));
+	}
+	expect_together(host, 6, (12 + 10) * MS);
+}
+
 static struct host *starting_slowly(enum slow_start slow_start, int64_t window_bytes)
 {
 	static struct host_latency latency;
