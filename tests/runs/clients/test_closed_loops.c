@@ -23,7 +23,8 @@ TEST(meet_all_times_of_a_slot)
 /* Under other protocols, the next request follows the answer at once. */
 TEST(do_not_pause_without_slots)
 {
-	static const char *const protocols[] = {"bullshark", "{kind: pbft, batch_delay: 70 ms}", "hotstuff"};
+	static const char *const protocols[] = {
+		"bullshark", "{kind: pbft, batch_delay: 70 ms}", "hotstuff", "{kind: tendermint, commit_delay: 700 ms}"};
 	for (size_t i = 0; i < sizeof(protocols) / sizeof(protocols[0]); i++) {
 		struct outcome *outcome = run_text(
 			"validators: 4\nprotocol: %s\nnetwork: {latency: 30 ms}\nstop: {items: 50}\nworkload: requests\n",
