@@ -1,11 +1,8 @@
 # What happens when the leader crashes? Validator 0, the first leader, is down from 5 s to 15 s.
 #
-# Ten validators predict the weights of parcels. A parcel is decided with seven of the ten predictions, so it does not wait
-# for the crashed validator. If fewer than seven arrive before a deadline, the parcel is decided with those.
+# Ten validators predict the weights of parcels. A parcel is decided from the predictions of all running validators.
 #
-# Until the next leader begins, Raft and PBFT pause for about two seconds. Their replicas never decide an item
-# differently. `none` has no leader and never pauses, but each replica decides from the first seven predictions that it
-# receives. On nearly every item, replicas therefore decide differently, which the column `divergence` counts.
+# Until the next leader begins, Raft and PBFT pause for about two seconds. `none` has no leader, and therefore no such pause.
 title: A crashed leader
 seed: 11
 replications: 10
@@ -20,7 +17,6 @@ network:
 workload:
   kind: dimweight
   arrivals: {kind: poisson, rate: 20 /s}
-  quorum: 7
   client_timeout: 1 s               # a gateway asks again after a second
   deadline: 5 s
 aggregator: median
