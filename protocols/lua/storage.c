@@ -22,7 +22,7 @@ struct image {
 };
 
 struct letter {
-	uint32_t to;
+	uint32_t n_receivers;
 	struct message message;
 };
 
@@ -35,6 +35,8 @@ struct storage {
 	struct image *unwritten;    /* waits for the device */
 	struct letter *outbox;
 	size_t n_letters, n_covered, capacity; /* the first n_covered wait only for the present write */
+	uint32_t *receivers;                   /* of all letters, in their order */
+	size_t n_receivers, receivers_capacity;
 	size_t image_bytes;
 };
 
@@ -134,23 +136,32 @@ static void take_back(struct storage *storage, struct disk_record *record, bool 
 	}
 }
 
-void scripted_hold(struct node *node, uint32_t to, const struct message *content)
+void scripted_hold(struct node *node, const uint32_t *to, uint32_t n, const struct message *content)
 {
 	struct storage *storage = ((struct scripted_node *)node->state)->storage;
 	storage->outbox = memory_grow(storage->outbox, sizeof(struct letter), storage->n_letters + 1, &storage->capacity);
-	storage->outbox[storage->n_letters++] = (struct letter){to, *content};
+	storage->outbox[storage->n_letters++] = (struct letter){n, *content};
+	storage->receivers = memory_grow(
+		storage->receivers, sizeof(*to), storage->n_receivers + n, &storage->receivers_capacity);
+	memcpy(storage->receivers + storage->n_receivers, to, n * sizeof(*to));
+	storage->n_receivers += n;
 	storage->must_check = true;
 }
 
 static void release(struct node *node, struct storage *storage, size_t n)
 {
+	const uint32_t *to = storage->receivers;
 	for (size_t i = 0; i < n; i++) {
-		scripted_emit(node, storage->outbox[i].to, &storage->outbox[i].message);
+		const struct letter *letter = &storage->outbox[i];
+		scripted_emit(node, to, letter->n_receivers, &letter->message);
+		to += letter->n_receivers;
+		storage->n_receivers -= letter->n_receivers;
 	}
 	storage->n_letters -= n;
 	storage->n_covered = 0;
 	if (n > 0) {
 		memmove(storage->outbox, storage->outbox + n, storage->n_letters * sizeof(struct letter));
+		memmove(storage->receivers, to, storage->n_receivers * sizeof(*to));
 	}
 }
 
@@ -225,7 +236,7 @@ bool scripted_survive(struct node *node, char why[SCRIPT_WHY])
 		take_back(storage, record, record->n_left > 0);
 	}
 	replace(storage, &storage->unwritten, NULL);
-	storage->n_letters = storage->n_covered = 0;
+	storage->n_letters = storage->n_covered = storage->n_receivers = 0;
 	storage->writing = storage->must_check = false;
 	for (int list = 0; list < LISTS; list++) {
 		storage->restored[list] = 0;
@@ -244,7 +255,11 @@ bool scripted_survive(struct node *node, char why[SCRIPT_WHY])
 size_t scripted_storage_bytes(const struct scripted_node *state)
 {
 	const struct storage *storage = state->storage;
-	return storage == NULL ? 0 : storage->image_bytes + storage->capacity * sizeof(struct letter);
+	if (storage == NULL) {
+		return 0;
+	}
+	return storage->image_bytes + storage->capacity * sizeof(struct letter) +
+		storage->receivers_capacity * sizeof(uint32_t);
 }
 
 void scripted_storage_finish(struct scripted_node *state)
@@ -260,5 +275,6 @@ void scripted_storage_finish(struct scripted_node *state)
 	free(storage->safe[SYNCED]);
 	free(storage->safe[BACKGROUND]);
 	free(storage->outbox);
+	free(storage->receivers);
 	free(storage);
 }

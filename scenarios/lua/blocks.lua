@@ -194,10 +194,11 @@ function timer.fetch(digest)
     return
   end
   log("a block is missing -> ask for it")
-  local count = 1 << math.min(want.tries, 12)
+  local count, asked = 1 << math.min(want.tries, 12), {}
   for i = count, count + math.min(count, n - 1) - 1 do
-    send((self + 1 + (i - 1) % (n - 1)) % n, "fetch", digest, final.digest)
+    asked[#asked + 1] = (self + 1 + (i - 1) % (n - 1)) % n
   end
+  send(asked, "fetch", digest, final.digest)
   want.tries = want.tries + 1
   ask_in(fetch_after * math.min(want.tries, TRIES_MAX), digest)
 end

@@ -60,6 +60,28 @@ TEST(traces_tell_all_fields)
 		"accepted from v1: of_view 0, instance 1\n");
 }
 
+/* Messages take 10 ms and a signature 3 ms. The sender has the request at 10 ms, so all other listed validators commit at
+ * 23 ms. A write to the disk, for which the messages wait, adds 5 ms. */
+TEST(a_message_to_a_list_is_signed_once)
+{
+	write_file("list.lua",
+		"local disk = stored{last = 0}\n"
+		"function request(transaction)\n"
+		"  if self ~= 0 then return end\n"
+		"  disk.last = disk.last + 1\n"
+		"  propose(disk.last, transaction)\n"
+		"  send({}, 'learn', 0, transaction)\n"
+		"  send({5, 1, 0, 4, 2}, 'learn', disk.last, transaction)\n"
+		"end\n"
+		"function message.learn(from, instance, transaction) commit(instance, transaction) end\n");
+	write_file("list.yaml",
+		"validators: 6\nprotocol: {kind: lua, file: list.lua}\nnetwork: {latency: 10 ms}\nnode: {sign: 3 ms}\n"
+		"workload: requests\nstop: {items: 1}\n");
+#define COMMITS " --kind committed | awk '$4 $6 == \"committed1,\" {printf \"%s@%d \", $2, $1} END {print \"end\"}'"
+	expect("$SYNOD trace list.yaml" COMMITS, 0, "v0@10 v5@23 v1@23 v4@23 v2@23 end");
+	expect("$SYNOD trace list.yaml --set protocol.write_delay=5ms" COMMITS, 0, "v0@15 v5@28 v1@28 v4@28 v2@28 end");
+}
+
 TEST(results_remember_the_script)
 {
 	expect("$SYNOD run mine.yaml -q -o mine.h5 && $SYNOD verify mine.h5", 0, "reproduced");
@@ -210,6 +232,10 @@ TEST(errors_name_the_line_and_the_cause)
 		{"commit(last, transaction)", "commit(last, 99)", "mine.lua:9: 99 is not a transaction"},
 		{"commit(last, transaction)", "commit(0, transaction)", "instances are numbered 1, 2, 3, ..."},
 		{"commit(last, transaction)", "send(4, 'learn', 1, 2, 3)", "there is no validator with this number"},
+		{"commit(last, transaction)", "send({1, 4}, 'learn', 1, 2, 3)", "there is no validator with this number"},
+		{"commit(last, transaction)", "send({1, 2, 1}, 'learn', 1, 2, 3)", "the list contains a validator twice"},
+		{"commit(last, transaction)", "send({[0] = 1, 2}, 'learn', 1, 2, 3)", "must be 1, 2, 3, ..."},
+		{"commit(last, transaction)", "send({true, true}, 'learn', 1, 2, 3)", "the number of a validator is expected"},
 		{"commit(last, transaction)", "set_timer('lat', 1)", "mine.lua:9: there is no function `timer.lat`"},
 		{"commit(last, transaction)", "multicast('learn', 1, 2, print)", "a message can't contain a function"},
 		{"function request", "function reqest",
