@@ -3,11 +3,12 @@
 # These are the cases in which BFT-SMaRt 2.0 was measured behind a proxy that added delays and limited the bandwidth. Nothing is
 # fitted. docs/validation/deployed.md has the method and the measurements.
 #
-# BFT-SMaRt runs one consensus instance at a time, which is `window: 1`. The measurements count the replies between `warmup` and
+# BFT-SMaRt runs one consensus instance at a time. The default `window` does the same unless batches are full, so set
+# `protocol.window=1` to come closer in the cases with full batches. The measurements count the replies between `warmup` and
 # `stop.time`. In the lists below, each line holds the values for the same line of `case`.
 title: PBFT in the cases in which BFT-SMaRt was measured
 x-requests: &requests {kind: requests, client_timeout: 8 s}
-protocol: {kind: pbft, window: 1}
+protocol: pbft
 network: {latency: 200 ms, transport: tcp, repetitions: always}
 record: [transactions]
 zip:
