@@ -66,7 +66,7 @@ void aggregator_apply_again(const struct plugin_value *aggregator, const struct 
 {
 	const struct aggregator *rule = (const void *)aggregator->plugin;
 	assert(rows->n > 0 && rows->dims > 0);
-	assert(rows->n >= aggregator_n_min(aggregator, n_faulty));
+	assert(rows->n >= aggregator_n_needed(aggregator, n_faulty, true));
 	const struct aggregator_common *common = aggregator->settings;
 	struct rows mixed = kept != NULL ? rows_ordered_again(rows, kept, scratch) : rows_ordered(rows, scratch);
 	if (common->before != MIXING_NONE) {

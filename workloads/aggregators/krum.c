@@ -28,11 +28,17 @@ static struct neighbourhood neighbourhood_make(const struct rows *rows, struct a
 
 /* A row's score is the sum of the squared distances to its n - f - 2 nearest remaining neighbours, nearest first. The
  * row's own 0 comes before them. As in Flower, at least one neighbour counts, since Bulyan's last selection for f = 1
- * would otherwise take any row. */
+ * would otherwise take any row.
+ *
+ * Departs from [blanchard2017]: with fewer than its 2f + 3 rows, f neighbours count. Each of f attackers then has an honest
+ * neighbour, so that identical attackers do not get the score 0, and each honest row still has f honest neighbours. */
 static void krum_score(struct neighbourhood *hood, uint32_t n_faulty)
 {
 	uint32_t n = hood->rows->n, n_nearest = 0;
-	if (hood->n_left > n_faulty + 2) {
+	assert(hood->n_left > 2 * n_faulty);
+	if (n_faulty > 0 && n < 2 * n_faulty + 3) {
+		n_nearest = n_faulty;
+	} else if (hood->n_left > n_faulty + 2) {
 		n_nearest = hood->n_left - n_faulty - 2;
 	} else if (hood->n_left > 1) {
 		n_nearest = 1;
@@ -82,7 +88,6 @@ static uint32_t krum_n_min(const void *settings, uint32_t n_faulty)
 static void krum_aggregate(
 	const void *settings, const struct rows *rows, uint32_t n_faulty, double *out, struct arena *scratch)
 {
-	assert(rows->n >= 2 * n_faulty + 3);
 	struct neighbourhood hood = neighbourhood_make(rows, scratch);
 	krum_score(&hood, n_faulty);
 	memcpy(out, row_at(rows, krum_take(&hood)), rows->dims * sizeof(*out));
@@ -99,6 +104,7 @@ const struct aggregator aggregator_krum = {
 				   "(Blanchard and others 2017)",
 		.facts = "has breakdown point faulty, depends on the order of reports", .finish = aggregator_finish},
 	.uses_faulty = true,
+	.runs_on_majority = true,
 	.n_min = krum_n_min,
 	.aggregate_rows = krum_aggregate,
 	.uses_row_at = true,
@@ -175,7 +181,7 @@ static struct distances exact_distances(
 const float *krum_among_singles(
 	const float *const *rows, uint32_t n, size_t dims, uint32_t n_faulty, struct arena *scratch)
 {
-	assert(n >= 2 * n_faulty + 3);
+	assert(n > 2 * n_faulty);
 	const struct distances rough = rough_distances(rows, n, dims, scratch);
 	const double *scores = scores_of(rough, n, n_faulty, scratch), underflow = n * (double)dims * 0x1p-149;
 	const double bound = scores[first_least(scores, n)] * (1 + 2 * ROUGH_ERROR) + 2 * underflow;
@@ -217,7 +223,7 @@ static void multi_krum_aggregate(
 	const struct multi_krum_settings *own = settings;
 	uint32_t n = rows->n;
 	uint32_t m = own->m == PARAM_AUTO_VALUE ? n - n_faulty : (uint32_t)own->m;
-	assert(n >= multi_krum_n_min(settings, n_faulty));
+	assert(m <= n);
 	struct neighbourhood hood = neighbourhood_make(rows, scratch);
 	/* Multi-Krum computes the scores once. Bulyan updates them after each selection. */
 	krum_score(&hood, n_faulty);
@@ -264,6 +270,7 @@ const struct aggregator aggregator_multi_krum = {
 			"has breakdown point faulty, depends on the order of reports, removes nothing if faulty = 0 and m = auto",
 		.finish = multi_krum_finish},
 	.uses_faulty = true,
+	.runs_on_majority = true,
 	.n_min = multi_krum_n_min,
 	.aggregate_rows = multi_krum_aggregate,
 	.uses_row_at = true,
@@ -338,11 +345,12 @@ static double mean_near_median(const struct selection *selection, uint32_t k, co
 	return column_mean(low, selection->beta);
 }
 
+/* Departs from [elmhamdi2018]: with 4f rows or fewer, the value nearest to the median is taken alone. */
 static struct selection bulyan_select(const struct rows *rows, uint32_t n_faulty, struct arena *scratch)
 {
 	uint32_t theta = rows->n - 2 * n_faulty;
 	const struct selection selection = {.theta = theta,
-		.beta = theta - 2 * n_faulty,
+		.beta = theta > 2 * n_faulty ? theta - 2 * n_faulty : 1,
 		.starts = arena_array(scratch, const double *, theta),
 		.index = arena_array(scratch, uint32_t, theta),
 		.order = arena_array(scratch, struct near_row, theta),
@@ -361,7 +369,7 @@ static struct selection bulyan_select(const struct rows *rows, uint32_t n_faulty
 static void bulyan_aggregate(
 	const void *settings, const struct rows *rows, uint32_t n_faulty, double *out, struct arena *scratch)
 {
-	assert(rows->n >= 4 * n_faulty + 3);
+	assert(rows->n > 2 * n_faulty);
 	const struct selection selection = bulyan_select(rows, n_faulty, scratch);
 	double *strip = arena_array(scratch, double, (size_t)selection.theta *STRIP_WIDTH);
 	for (uint32_t first = 0, width; first < rows->dims; first += width) {
@@ -386,6 +394,7 @@ const struct aggregator aggregator_bulyan = {
 		.facts = "has breakdown point faulty, depends on the order of reports, removes nothing if faulty = 0",
 		.finish = aggregator_finish},
 	.uses_faulty = true,
+	.runs_on_majority = true,
 	.n_min = bulyan_n_min,
 	.aggregate_rows = bulyan_aggregate,
 	.uses_row_at = true,

@@ -344,7 +344,7 @@ static bool check_session_quorums(struct reader *reader, const struct tree *root
 	const struct quorum_share *share = plugin_setting(&scenario->workload, "has a quorum share");
 	for (size_t i = 0; members && share && i < members->n; i++) {
 		uint32_t n = (uint32_t)members->groups[i].n;
-		uint32_t needed = aggregator_n_min(&scenario->aggregator, (uint32_t)rule->n_faulty);
+		uint32_t needed = aggregator_n_needed(&scenario->aggregator, (uint32_t)rule->n_faulty, workload->auto_faulty);
 		uint32_t quorum = workload->auto_quorum ? n : quorum_of_session(workload, share->used, n);
 		/* Too small a `workload.quorum` has been reported already. */
 		if (n > 0 && quorum < needed && (workload->auto_quorum ? scenario->n_validators : workload->quorum) >= needed) {

@@ -7,6 +7,7 @@
 #include "base/param_kind.h"
 #include "workloads/items.h"
 #include "workloads/quorums.h"
+#include "workloads/rules.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -62,10 +63,12 @@ void point_content(const struct scenario *point, struct text *out)
 	if (point->client_silence_ns > 0) {
 		text_add(out, "auto timeout"); /* an explicit `client_timeout` is not shorter during a silence */
 	}
-	/* `aggregator.faulty: auto` differs from its number if it follows the peers, or the sources that report. */
+	/* `aggregator.faulty: auto` differs from its number if it follows the peers or the sources that report, or if the
+	 * rule then needs fewer reports. */
 	const struct items_app *items = items_of((const void *)point->workload.plugin);
 	const bool has_gaps = items != NULL && items->data != NULL && items->data->has_gaps;
-	if (faulty_follows_peers(point) || (workload->auto_faulty && has_gaps)) {
+	if (faulty_follows_peers(point) ||
+		(workload->auto_faulty && (has_gaps || aggregator_runs_on_majority(&point->aggregator)))) {
 		text_add(out, "auto faulty");
 	}
 }

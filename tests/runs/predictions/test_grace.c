@@ -65,8 +65,8 @@ TEST(a_silent_validator_is_awaited_only_twice)
 	assert_reports(outcome, 9, "latency_max_s < .3");
 }
 
-/* Krum needs 2f + 3 = 9 of the ten reports for its usual f. */
-TEST(the_automatic_f_falls_after_crashes)
+/* The paper of Krum needs 2f + 3 = 9 of the ten reports. */
+TEST(krum_decides_at_once_after_crashes)
 {
 	assert_reports(run("pbft", "", "aggregator: krum\n"), 10, "latency_max_s < .1");
 	assert_reports(run("pbft", "", "aggregator: krum\n" CRASH("[7, 8, 9]")), 7, "latency_max_s < .1");
@@ -86,6 +86,19 @@ TEST(only_crashes_lower_the_automatic_f_beyond_a_third)
 		"completed", "decided = 0");
 	assert_reports(run("raft", "", "aggregator: trimmed-mean\n" CRASH("[6, 7, 8, 9]")), 6, "latency_max_s < .1");
 	assert_reports(run("raft", ", quorum: n", "aggregator: krum\n" CRASH("[3, 5, 7, 9]")), 6, "latency_p50_s > 2");
+}
+
+/* The honest reports are exact, so a single false one in the decision would give an error. Bulyan's f is 1, the others' 3. */
+TEST(the_automatic_f_stays_on_a_majority_of_honest_reports)
+{
+#define THREE_LIARS "attacks: [{kind: targeted, offset: 50, nodes: [0, 2, 4]}]\n" CRASH("[7, 8, 9]")
+	assert_reports(run("pbft", "", "aggregator: krum\n" THREE_LIARS), 7, "mae < 1e-9");
+	assert_reports(run("pbft", ", quorum: 7", "aggregator: multi-krum\n" THREE_LIARS), 7, "mae < 1e-9");
+	assert_reports(
+		run("raft", "",
+			"aggregator: bulyan\nattacks: [{kind: targeted, offset: 50, nodes: [4]}]\n" CRASH("[6, 7, 8, 9]")),
+		6, "mae < 1e-9");
+	assert_run(run("pbft", "", "aggregator: {kind: multi-krum, faulty: 3}\n" THREE_LIARS), "completed", "decided = 0");
 }
 
 /* Bulyan needs 4f + 3 reports, so ten allow f = 1. */
