@@ -111,6 +111,7 @@ const struct fact_trait fact_traits[] = {
 		"An attack adds its backdoor trigger to items even if there are no attackers, so that such a run can serve "
 		"as a baseline."},
 	{"has members for each session", "A workload's parameter lists a group of validators for each session."},
+	{"averages by default", "A workload's default aggregator is `mean`."},
 	{"has a quorum share", "A workload's parameter gives the quorum as a fraction of a session's members."},
 	{"has a population", "A workload's parameter is the number of clients that report instead of the validators."},
 	{"has a cohort", "A workload's parameter is the number of clients that are drawn for each round."},

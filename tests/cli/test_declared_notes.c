@@ -18,9 +18,9 @@ TEST(each_declared_kpi_exists)
 TEST(variants_take_one_place_and_priority_decides_what_is_dropped)
 {
 	write_file("many.yaml",
-		"validators: 10\nprotocol: none\nseed: 5\nreplications: 6\n"
+		"validators: 10\nprotocol: none\nseed: 5\nreplications: 6\naggregator: median\n"
 		"network: {latency: {kind: lognormal, median: 200 ms, sigma: 1.2}, loss: 0.03}\n"
-		"workload: {kind: fltrain, rounds: 25, lookahead: 1, staleness: 2, committee: {kind: elected, size: 4, keep: 4, attackers: collude}}\n"
+		"workload: {kind: fltrain, rounds: 25, quorum: 5, lookahead: 1, staleness: 2, committee: {kind: elected, size: 4, keep: 4, attackers: collude}}\n"
 		"attacks: [{kind: sign-flip, count: 3}, " IDLE ", " IDLE ", " IDLE ", " IDLE ", " IDLE "]\n");
 	expect("$SYNOD run many.yaml -q -o many.h5 >said; grep -c '^note: ' said", 0, "13\n");
 	expect("grep -c '^note: some clients never got an answer' said", 0, "1\n");

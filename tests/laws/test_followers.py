@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """The law of followers: a training does not seem to halt because one follower is cut off.
 
+The quorum is five, since the default one waits for a silent node until `patience` ends.
+
 A case trains on seven validators of PBFT or Raft, and two of three cases take time to compute. A follower is isolated,
 partitioned or suspended, or it hears nothing from all others, from the leader or from three followers. This lasts for a
 part of a round, for many rounds or for good. A case tries all six followers, since they answer the rounds in turn.
@@ -16,7 +18,7 @@ import sys
 
 from studies import Study, draw_between
 
-SMALL = {"kind": "fltrain", "data": "synthetic", "rows": 100, "features": 3, "classes": 2}
+SMALL = {"kind": "fltrain", "data": "synthetic", "rows": 100, "features": 3, "classes": 2, "quorum": 5}
 FOLLOWERS = range(1, 7)
 BOUND = 1.5
 

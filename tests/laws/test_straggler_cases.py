@@ -140,7 +140,7 @@ class Workloads(unittest.TestCase):
 
     def test_a_training_with_one_narrow_link(self):
         training = {"validators": 7, "protocol": "pbft", "workload": {"kind": "fltrain", "data": "synthetic",
-                                                                      "rows": 200, "rounds": 20}}
+                                                                      "rows": 200, "rounds": 20, "quorum": 5}}
         narrow = row_of(training | {"network": {"bandwidth": 6 * ["1 Gbit/s"] + ["250 kbit/s"]}})
         equal = row_of(training | {"network": {"bandwidth": "1 Gbit/s"}})
         self.assertLess(narrow["latency_mean_s"], 1.5 * equal["latency_mean_s"])

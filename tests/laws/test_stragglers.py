@@ -22,7 +22,8 @@ FIXED_LEADER = ["pbft", "raft"]
 PROTOCOLS = 3 * FIXED_LEADER + ["tendermint", "hotstuff", "jolteon", "mysticeti", "bullshark"]
 WITH_CLIENTS = ["requests", "kv", "ledger", "transactions", "broadcast"]
 WORKLOADS = ["dimweight", "rewards", "fltrain", "jobs", "readings", "uptime", "vector", "paid training", *WITH_CLIENTS]
-TRAINING = {"kind": "fltrain", "data": "synthetic", "rows": 100, "features": 3, "classes": 2, "rounds": 40}
+TRAINING = {"kind": "fltrain", "data": "synthetic", "rows": 100, "features": 3, "classes": 2, "rounds": 40,
+            "quorum_share": .7}  # the default quorum needs every running node
 MISSES_MAX = .05
 
 

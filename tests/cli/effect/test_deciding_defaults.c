@@ -54,10 +54,11 @@ TEST(only_defaults_that_decide_a_shown_kpi_are_named)
 TEST(more_replications_remove_no_note)
 {
 	write_file("s.yaml",
-		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 3, compute: [1 s, 1 s, 1 s, 1 s, 1 s, 9 s, 9 s]}\n"
+		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 3, patience: 3,\n"
+		"  compute: [1 s, 1 s, 1 s, 1 s, 1 s, 90 s, 90 s]}\n"
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}}\n");
 	expect(
-		"for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | grep -c 'grace period (29 % of "
+		"for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | grep -c 'running node (29 % of "
 		"the honest contributions were discarded)'",
 		0, "4");
 	expect_named("--kpi accuracy --set 'faults=[{kind: crash, nodes: [5, 6]}]'", ""); /* all of the others count */
@@ -500,8 +501,8 @@ TEST(the_legend_has_the_automatic_delay_of_a_slow_leader)
 TEST(effect_tries_a_quorum_of_all)
 {
 	write_file("s.yaml",
-		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 3, staleness: 0}\n"
-		"faults: [{kind: slow-link, from_nodes: [6], delay: 300 ms}]\n");
+		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 4, staleness: 0, patience: 2}\n"
+		"faults: [{kind: isolate, nodes: [6]}]\n");
 	expect("$SYNOD effect s.yaml --defaults -q", 0, "`workload.quorum` at n instead of auto:");
 	expect("$SYNOD effect s.yaml --defaults -q --set 'sweep={validators: [7, 10]}'", 0, "at n instead of auto:");
 }

@@ -239,21 +239,21 @@ TEST(a_node_that_joins_the_committee_loses_its_waiting_gradient)
 	half_close(&half);
 }
 
-/* One of four validators may be an attacker, so it takes two requests to end the grace period, and neither may be early. */
+/* One of four validators may be an attacker, so it takes two requests to go on without a node, and neither may be early. */
 TEST(attackers_cannot_end_the_collection)
 {
 	struct half half;
 	half_open(&half, "");
 	begin_training(&half);
 	for (uint32_t i = 0; i < 3; i++) {
-		assert_says("wrong-state", &half, FL_CLOSE, i, 0, WAIT_GRACE, NULL);
+		assert_says("wrong-state", &half, FL_CLOSE, i, 0, WAIT_DOWN_TRAINERS, NULL);
 		assert_says("wrong-state", &half, FL_CLOSE, i, 0, WAIT_GRADIENTS, NULL);
 		assert_string_equal(give(&half, i, 0, 1), "");
 	}
-	assert_says("", &half, FL_CLOSE, 3, 0, WAIT_GRACE, NULL);
-	assert_says("duplicate", &half, FL_CLOSE, 3, 0, WAIT_GRACE, NULL);
+	assert_says("", &half, FL_CLOSE, 3, 0, WAIT_DOWN_TRAINERS, NULL);
+	assert_says("duplicate", &half, FL_CLOSE, 3, 0, WAIT_DOWN_TRAINERS, NULL);
 	assert_false(half.replica->at->settling);
-	assert_says("", &half, FL_CLOSE, 1, 0, WAIT_GRACE, NULL);
+	assert_says("", &half, FL_CLOSE, 1, 0, WAIT_DOWN_TRAINERS, NULL);
 	assert_true(half.replica->at->settling);
 	half_close(&half);
 }

@@ -188,9 +188,12 @@ TEST(a_lying_leader_puts_the_attackers_into_each_quorum)
 	static const char text[] =
 		"validators: 7\nprotocol: pbft\nstop: {items: 20}\nscorer: {kind: mad, threshold: 0}\n"
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\nrecord: [validators]\n"
-		"workload: {kind: fltrain, data: synthetic, rows: 100, features: 4, staleness: 0}\n"
+		"workload: {kind: fltrain, data: synthetic, rows: 100, features: 4, staleness: 0, quorum: %s}\n"
 		"attacks: [{kind: sign-flip, nodes: [5]}, {kind: pick-reports, nodes: [0], direction: %s}]\n";
-	struct outcome *up = run_text(text, "up"), *down = run_text(text, "down");
+	struct outcome *up = run_text(text, "5", "up"), *down = run_text(text, "5", "down");
+	struct outcome *waiting = run_text(text, "auto", "down");
+	assert_string_equal(waiting->summary.idle_parts, "attacks.1");
+	outcome_close(waiting);
 	assert_int_equal(int_at(up, TABLE_VALIDATORS, 5, "accepted"), 20);
 	assert_int_equal(int_at(down, TABLE_VALIDATORS, 5, "accepted"), 0);
 	outcome_close(up);

@@ -24,17 +24,17 @@ TEST(a_round_takes_all_gradients_despite_jitter)
 	}
 }
 
-/* Three validators lose a gradient, and sit out the grace period. Validator 0 loses the attestation of
- * one of the other seven, so it needs one from those three. */
-TEST(validators_attest_after_their_grace_period_without_consensus)
+/* Three validators lose a gradient, and keep waiting for it. Validator 0 loses the attestation of
+ * one of the other seven, so it needs one from those three. They send it when `patience` ends, after 30 s. */
+TEST(waiting_validators_attest_without_consensus)
 {
 	assert_run(run_text("validators: 10\nprotocol: none\nworkload: {kind: fltrain, rounds: 30, " FAST_STORE "}\n"
 						"faults: [{kind: cut, from_nodes: [1], to_nodes: [7, 8, 9], from: 125 ms, until: 135 ms},\n"
 						"  {kind: cut, from_nodes: [2], to_nodes: [0], from: 135 ms, until: 145 ms}]\n"),
-		"completed", "decided = 30, latency_max_s < 1");
+		"completed", "decided = 30, training_s < 35");
 }
 
-/* A round takes two instances of 40 ms. Two rounds also wait for 40 ms of grace, and order the requests to end it. */
+/* A round takes two instances of 40 ms. Two rounds also order the requests to go on without the crashed node. */
 TEST(a_crashed_node_delays_only_two_rounds)
 {
 	assert_run(run_text("validators: 7\nprotocol: pbft\nworkload: {kind: fltrain, rounds: 40, " FAST_STORE "}\n"
@@ -80,36 +80,70 @@ TEST(slow_nodes_do_not_destabilise_a_regression)
 	for (size_t i = 0; i < sizeof(rules) / sizeof(*rules); i++) {
 		assert_run(run_text("validators: 7\nprotocol: raft\naggregator: %s\n"
 							"workload: {kind: fltrain, model: linear, data: %s, rounds: 150,\n"
-							"  compute: [1 s, 1 s, 1.4 s, 1 s, 1 s, 1.6 s, 1 s]}\n",
+							"  compute: [1 s, 1 s, 1 s, 1 s, 1 s, 3.5 s, 1 s]}\n",
 					   rules[i], path),
-			"completed", "loss < .0833, gradient_age_mean > .1, latency_mean_s < 1.3");
+			"completed", "loss < .0833, gradient_age_mean = 0");
 	}
 	unlink(path);
 }
 
-/* The two slow nodes hold almost all samples of two or three digits. */
-TEST(the_data_of_very_slow_nodes_are_used)
+/* Each of these has the steps of a training in which no node is slow, from the first round on. */
+TEST(a_round_waits_for_every_running_node)
 {
-	static const char text[] = "validators: 7\nprotocol: pbft\naggregator: mean\n"
-							   "workload: {kind: fltrain, rounds: 120, shards: sorted, quorum: %s,\n"
-							   "  compute: [2 s, 9 s, 2 s, 2 s, 11 s, 2 s, 2 s]}\n";
-	struct outcome *all = run_text(text, "n"), *usual = run_text(text, "auto");
-	assert_true(kpi(usual, "loss") < 2 * kpi(all, "loss"));
-	assert_run(usual, "completed", "gradients_stale = 0");
+	static const char text[] = "validators: 5\nprotocol: %s\nfaults: [%s]\n"
+							   "workload: {kind: fltrain, rounds: 8, shards: sorted, " FAST_STORE ", %s}\n";
+	static const char *const cases[][2] = {{"", "compute: [1 s, 24 s, 1 s, 1 s, 3 s]"},
+		{"{kind: slow-link, from_nodes: [3], delay: 300 ms}", "compute: 0 s"},
+		{"{kind: slow-link, from_nodes: [4], delay: 2 s}", "compute: 0 s"},
+		{"{kind: slow-link, to_nodes: [2], delay: 4 s}", "compute: 0 s"}};
+	static const char *const protocols[] = {"raft", "pbft", "none"};
+	struct outcome *all = run_text(text, "central", "", "quorum: n");
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		for (size_t k = 0; k < sizeof(protocols) / sizeof(*protocols); k++) {
+			struct outcome *slow = run_text(text, protocols[k], cases[i][0], cases[i][1]);
+			assert_near(kpi(slow, "loss"), kpi(all, "loss"), 1e-12);
+			assert_run(slow, "completed", "gradients_stale = 0");
+		}
+	}
 	outcome_close(all);
 }
 
-/* The slowest node takes 24 s, so a round takes 6 s instead of 1 s. */
-TEST(the_slowest_node_counts_in_every_fourth_round)
+/* Node 2 costs `patience` twice. The crash of node 5 costs no further timeout, although node 2 is still missing. */
+TEST(a_silent_node_delays_only_two_rounds)
+{
+	assert_run(run_text("validators: 7\nprotocol: pbft\n"
+						"workload: {kind: fltrain, rounds: 40, patience: 10, " FAST_STORE "}\n"
+						"faults: [{kind: isolate, nodes: [2], from: 0.5 s}, {kind: crash, nodes: [5], from: 22 s}]\n"),
+		"completed", "decided = 40, training_s = 24 +- 3");
+}
+
+/* The first gradient after the restart is about twenty rounds old. The later rounds have all four again. */
+TEST(rounds_wait_again_for_a_slow_node_that_returns)
+{
+	struct outcome *outcome = run_text(
+		"validators: 4\nprotocol: raft\nrecord: [rounds]\n"
+		"workload: {kind: fltrain, rounds: 60, compute: [0 s, 0 s, 0 s, 1 s], " FAST_STORE "}\n"
+		"faults: [{kind: crash, nodes: [3], from: 1.5 s, until: 2.5 s}]\n");
+	const enum table_id rounds = run_schemas_find(&outcome->study->schemas, "rounds");
+	assert_int_equal(int_at(outcome, rounds, 5, "gradients"), 3);
+	assert_int_equal(int_at(outcome, rounds, 59, "gradients"), 4);
+	assert_run(outcome, "completed", "gradients_stale = 1");
+}
+
+TEST(the_default_aggregator_is_the_mean)
 {
 	static const char text[] =
-		"validators: 4\nprotocol: raft\naggregator: mean\n"
-		"workload: {kind: fltrain, rounds: 100, shards: sorted, evaluate_every: 100, quorum: %s,\n"
-		"  compute: [1 s, 24 s, 1 s, 1 s], " FAST_STORE "}\n";
-	struct outcome *all = run_text(text, "n"), *usual = run_text(text, "auto");
-	assert_true(kpi(usual, "loss") < 2 * kpi(all, "loss"));
-	assert_run(usual, "completed", "gradients_stale = 0, latency_p50_s = 6.1 +- .1");
-	outcome_close(all);
+		"validators: 6\nprotocol: raft\nworkload: {kind: fltrain, rounds: 5, shards: dirichlet}\n%s\n";
+	/* The results of release 2.0 store their default as in the last case. */
+	static const char *const cases[][2] = {{"", "aggregator: mean"},
+		{"aggregator: {before: nnm}", "aggregator: {kind: mean, before: nnm}"},
+		{"defaults: {scenario: {aggregator: median}}", "aggregator: median"}};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		struct outcome *usual = run_text(text, cases[i][0]), *explicit = run_text(text, cases[i][1]);
+		assert_near(kpi(usual, "loss"), kpi(explicit, "loss"), 0);
+		outcome_close(usual);
+		outcome_close(explicit);
+	}
 }
 
 TEST(without_consensus_a_round_waits_for_the_slowest_node)
@@ -123,7 +157,7 @@ TEST(without_consensus_a_round_waits_for_the_slowest_node)
 	outcome_close(all);
 }
 
-/* In each round, some validators lose a gradient. The others attest meanwhile, and one request ends the grace period of all. */
+/* In each round, some validators lose a gradient. The others attest meanwhile, and one request ends the wait of all. */
 TEST(every_validator_attests_every_round_without_consensus)
 {
 	struct outcome *outcome = run_text("validators: 13\nprotocol: none\nrecord: [transactions]\n"

@@ -108,7 +108,7 @@ TEST(the_duration_of_a_training_ends_with_its_last_round)
 {
 	static const char text[] = "validators: 4\nprotocol: raft\naggregator: mean\nnetwork: {latency: 1 ms}\n"
 							   "workload: {" TINY ", rounds: 5, compute: 1 s, %s}\nfaults: [%s]\n";
-	struct outcome *outcome = run_text(text, "sessions: 1", "{kind: pause, nodes: [3], from: 4.5 s, until: 12 s}");
+	struct outcome *outcome = run_text(text, "quorum: 3", "{kind: pause, nodes: [3], from: 4.5 s, until: 12 s}");
 	assert_run(outcome, "completed", "training_s = 5.05 +- .05, simulated_s >= 12");
 	outcome = run_text(text, "sessions: 2, plan: {begins: [0, 3]}", "");
 	assert_run(outcome, "completed", "training_s = 8.05 +- .05");

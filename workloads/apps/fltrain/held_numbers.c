@@ -141,7 +141,6 @@ static void release_models(const struct outside *outside, struct fl_nodes *train
 		} else {
 			*at = held->next;
 			give(outside, at_once, shared->steps, held->numbers);
-			give(outside, at_once, shared->backlogs, held->backlog);
 		}
 	}
 }

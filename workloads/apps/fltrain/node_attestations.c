@@ -87,7 +87,7 @@ void attester_submit(struct outside *outside, struct fl_nodes *training, uint32_
 	submit(outside, training, node, own->settling, held_blobs, own->n_scored);
 }
 
-/* Without a common log, the others may attest while this validator is in its grace period, so that its round closes before it
+/* Without a common log, the others may attest while this validator still waits for gradients, so that its round closes before it
  * has attested. It attests all the same, because another validator may have lost an attestation, and would then wait for
  * its `patience`. */
 void attester_see_closing(

@@ -68,11 +68,8 @@ void round_items_settle(struct outside *outside, struct fl_nodes *training);
 
 /* round_timeouts.c */
 
-/* Starts or cancels the gateway's grace period, after its validator has executed a command, crashed or restarted. */
+/* The gateway asks to end its validator's wait if only validators that are down are missing. */
 void timeouts_see_state(struct outside *outside, struct fl_nodes *training, uint32_t node);
-/* The timer NODES_TIMER_GRACE. */
-void timeouts_end_grace(struct outside *outside, void *state, uint64_t subject);
-bool timeouts_is_in_grace(const struct outside *outside, const void *state, uint64_t subject);
 /* An epoch has passed. The gateways tick if a timeout is near, and the timer is set again. */
 void timeouts_see_epoch(struct outside *outside, struct fl_nodes *training);
 

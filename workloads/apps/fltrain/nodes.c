@@ -194,7 +194,6 @@ const struct app_timer nodes_timers[] = {
 								 "workload.store.availability workload.store.bandwidth workload.committee.compute"},
 		on_fetched, is_fetching},
 	[NODES_TIMER_OWN_MODELS] = {{"first round", NULL}, on_own_models}, /* expires at once */
-	[NODES_TIMER_GRACE] = {{"grace period", NULL}, timeouts_end_grace, timeouts_is_in_grace},
 	{.kind = {NULL, NULL}},
 };
 

@@ -268,6 +268,9 @@ static void rank_gradients(struct fl_nodes *training)
 
 bool nodes_outranked(struct fl_nodes *training, const struct command *command, bool towards)
 {
+	if (training->shared->settings->common.has_grace) {
+		return false; /* the round waits for all gradients, so none can take the place of another */
+	}
 	if (command->kind != FL_SUBMIT || training->version == NULL || command->subject != training->version->number) {
 		return false;
 	}

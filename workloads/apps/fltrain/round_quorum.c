@@ -1,9 +1,10 @@
-/* The gradients that a round waits for: its quorum, and during a grace period those of all nodes that keep up. */
+/* The gradients that a round waits for: its quorum, and with `quorum: auto` those of all nodes that have not fallen silent. */
 #include "session_state.h"
 
-/* Rounds without a node's gradient, after which the next ones do not wait for it. If the grace period is lengthened for slow
- * nodes, they are awaited for as long as their gradients count. */
-#define MISSES_EXCUSED 2
+#include "workloads/outside.h"
+
+#define MISSES_EXCUSED \
+	2 /* rounds in which no gradient of a node arrives, after which the next ones do not wait for it */
 
 /* The number of gradients in a quorum. A share refers to the registered nodes that train. */
 static uint32_t n_wanted(const struct fltrain_shared *shared, const struct session *session)
@@ -40,7 +41,7 @@ static bool satisfies_rules(const struct fltrain_shared *shared, const struct se
 	return (shared->awaits & AWAITS_ALL) != 0 ? n == n_members : stake >= quorum_stake(shared->awaits, total);
 }
 
-bool round_has_quorum(const struct fltrain_shared *shared, const struct session *session)
+static bool has_quorum(const struct fltrain_shared *shared, const struct session *session)
 {
 	const uint32_t n = fltrain_awaits_fresh(shared->settings) ? session->n_fresh : session->n_rows;
 	return n > 0 && n >= n_wanted(shared, session) && satisfies_rules(shared, session, n);
@@ -48,16 +49,14 @@ bool round_has_quorum(const struct fltrain_shared *shared, const struct session 
 
 static bool awaits_node(const struct fltrain_shared *shared, const struct session *session, uint32_t node)
 {
-	const struct fltrain *settings = shared->settings;
-	const int64_t n_misses = settings->stragglers_ns > 0 ? settings->age_max : MISSES_EXCUSED;
-	const bool keeps_up = session->latest[node] + n_misses > session->version->number;
+	const bool keeps_up = session->heard[node] + MISSES_EXCUSED > session->version->number;
 	return keeps_up && session->stakes[node] != 0 && fltrain_expects(shared, session->version, node) &&
 		!fills_quorum(shared, session, node);
 }
 
 bool round_is_complete(const struct fltrain_shared *shared, const struct session *session)
 {
-	if (!round_has_quorum(shared, session)) {
+	if (!has_quorum(shared, session)) {
 		return false;
 	}
 	for (uint32_t i = 0; shared->settings->common.has_grace && i < shared->n_validators; i++) {
@@ -68,10 +67,16 @@ bool round_is_complete(const struct fltrain_shared *shared, const struct session
 	return true;
 }
 
-bool round_has_majority(const struct fltrain_shared *shared, const struct session *session)
+bool round_can_go_on(const struct fltrain_shared *shared, const struct session *session)
 {
 	const struct workload_common *common = &shared->settings->common;
-	if (!common->has_grace || shared->committee != NULL || session->phase != PHASE_TRAINING) {
+	if (!common->has_grace || session->phase != PHASE_TRAINING) {
+		return false;
+	}
+	if (!session->settling && has_quorum(shared, session)) {
+		return true;
+	}
+	if (shared->committee != NULL) {
 		return false;
 	}
 	if (session->settling) {
@@ -82,10 +87,27 @@ bool round_has_majority(const struct fltrain_shared *shared, const struct sessio
 		satisfies_rules(shared, session, n);
 }
 
-bool round_lacks(const struct fltrain_shared *shared, const struct session *session, uint32_t node)
+/* Does the round lack this node's gradient or, while it is settling, this validator's attestation? */
+static bool lacks(const struct fltrain_shared *shared, const struct session *session, uint32_t node)
 {
 	if (session->settling) {
 		return (session->attested[node / 64] >> (node % 64) & 1) == 0;
 	}
 	return fltrain_expects(shared, session->version, node) && !fills_quorum(shared, session, node);
+}
+
+bool round_lacks_only_the_down(
+	const struct fltrain_shared *shared, const struct session *session, const struct outside *outside)
+{
+	if (!round_can_go_on(shared, session)) {
+		return false;
+	}
+	const bool needs_any = session->settling || !has_quorum(shared, session);
+	for (uint32_t i = 0; i < shared->n_validators; i++) {
+		const bool is_awaited = needs_any ? lacks(shared, session, i) : awaits_node(shared, session, i);
+		if (is_awaited && outside_alive(outside, i)) {
+			return false;
+		}
+	}
+	return true;
 }

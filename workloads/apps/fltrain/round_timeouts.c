@@ -1,13 +1,13 @@
-/* How the gateways end a round's waits: the grace period of `quorum: auto`, and `patience`.
+/* How the gateways end a round's waits: `patience`, and the wait for validators that are down.
  *
- * Each gateway measures both from the moment at which its own validator began to wait. Most rounds end long before their
+ * Each gateway measures `patience` from the moment at which its own validator began to wait. Most rounds end long before their
  * `patience`, so a gateway counts the first epochs of a wait by itself, and ticks only for the last few. It does not count
  * the epochs in which faults keep the log from ordering anything, since the replicated clock would stand still too.
  *
  * Without a common log, the validators are in different rounds, so one of them cannot rely on the others' ticks. Its
  * gateway asks to end the wait instead.
  *
- * With `quorum: auto`, a gateway also asks to end a wait if a majority has answered, and all others are down. As for items
+ * With `quorum: auto`, a gateway also asks to end a wait if a majority has answered, and all awaited others are down. As for items
  * (workloads/items/awaited_reports.c), the simulator knows who is down.
  *
  * To save messages, the validators tick only during the last three epochs of a wait.
@@ -22,58 +22,17 @@ static void request_end(struct outside *outside, struct fl_nodes *training, uint
 		(struct command){.kind = FL_CLOSE, .subject = round, .argument = {.integer = {wait, 0}}});
 }
 
-static bool lacks_only_the_down(
-	const struct outside *outside, const struct fltrain_shared *shared, const struct session *session)
-{
-	if (session->is_in_grace || !round_has_majority(shared, session)) {
-		return false;
-	}
-	for (uint32_t i = 0; i < shared->n_validators; i++) {
-		if (round_lacks(shared, session, i) && outside_alive(outside, i)) {
-			return false;
-		}
-	}
-	return true;
-}
-
-static void excuse_the_down(struct outside *outside, struct fl_nodes *training, uint32_t node)
+void timeouts_see_state(struct outside *outside, struct fl_nodes *training, uint32_t node)
 {
 	const struct session *session = session_of(outside, node);
 	struct fl_node *own = &training->nodes[node];
 	const uint64_t round = session->version->number, wait = 1 + 2 * round + session->settling;
 	if (round >= training->n_rounds || !outside_alive(outside, node) ||
-		!lacks_only_the_down(outside, training->shared, session)) {
+		!round_lacks_only_the_down(training->shared, session, outside)) {
 		own->excused_in = 0;
 	} else if (own->excused_in != wait) {
 		own->excused_in = wait;
 		request_end(outside, training, node, session->settling ? WAIT_DOWN_ATTESTERS : WAIT_DOWN_TRAINERS);
-	}
-}
-
-void timeouts_see_state(struct outside *outside, struct fl_nodes *training, uint32_t node)
-{
-	const struct session *session = session_of(outside, node);
-	struct fl_node *own = &training->nodes[node];
-	const uint32_t round = session->version->number;
-	const bool waits = session->is_in_grace && round < training->n_rounds && outside_alive(outside, node);
-	if (waits && own->grace_in != round + 1) {
-		const sim_time grace_ns = sim_time_add(
-			quorum_grace_ns(outside->longest_delay_ns), training->shared->settings->stragglers_ns);
-		outside_after(outside, &nodes_timers[NODES_TIMER_GRACE], grace_ns, nodes_subject(round + 1, node));
-	}
-	own->grace_in = waits ? round + 1 : 0;
-	excuse_the_down(outside, training, node);
-}
-
-bool timeouts_is_in_grace(const struct outside *outside, const void *state, uint64_t subject)
-{
-	return ((const struct fl_nodes *)state)->nodes[(uint32_t)subject].grace_in == subject >> 32;
-}
-
-void timeouts_end_grace(struct outside *outside, void *state, uint64_t subject)
-{
-	if (timeouts_is_in_grace(outside, state, subject)) {
-		request_end(outside, state, (uint32_t)subject, WAIT_GRACE);
 	}
 }
 
@@ -117,7 +76,7 @@ void timeouts_see_epoch(struct outside *outside, struct fl_nodes *training)
 		if (phase != PHASE_TRAINING) {
 			training->nodes[i].wait.n_epochs = 0;
 		} else if (outside_alive(outside, i) && !is_blocked) {
-			excuse_the_down(outside, training, i); /* a validator may have crashed since the latest command */
+			timeouts_see_state(outside, training, i); /* a validator may have crashed since the latest command */
 			ticks |= pass_epoch(outside, training, i);
 		}
 		training->gateways.asked[i].rests = !ticks;

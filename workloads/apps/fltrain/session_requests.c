@@ -108,6 +108,22 @@ bool requests_await_start(const struct outside *outside, const void *state, uint
 	return waits && (training->n_settled != training->n_rounds || outside_wants_items(outside));
 }
 
+/* With `quorum: auto`, the start waits for every running node as a round does, since the first rounds would lack its data. */
+static bool awaits_registration(const struct outside *outside, const struct fltrain_shared *shared, uint32_t by)
+{
+	const struct fltrain *settings = shared->settings;
+	const uint64_t epoch = (uint64_t)(outside_now(outside) / settings->epoch_ns);
+	if (!settings->common.has_grace || epoch >= shared->begins + (uint64_t)settings->patience) {
+		return false;
+	}
+	for (uint32_t i = 0; i < shared->n_validators; i++) {
+		if (fltrain_has(shared, i) && outside_alive(outside, i) && session_of(outside, by)->stakes[i] == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
 void requests_start(struct outside *outside, void *state, uint64_t unused)
 {
 	struct fl_nodes *training = state;
@@ -115,7 +131,7 @@ void requests_start(struct outside *outside, void *state, uint64_t unused)
 		return;
 	}
 	uint32_t by = starter(outside, training);
-	if (by != NODE_NONE) {
+	if (by != NODE_NONE && !awaits_registration(outside, training->shared, by)) {
 		request_phase(outside, training, registered_starter(outside, training, by), FL_START);
 	}
 	outside_after(outside, &nodes_timers[NODES_TIMER_START], training->shared->settings->epoch_ns, 0);

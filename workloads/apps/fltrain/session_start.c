@@ -88,7 +88,6 @@ void fltrain_start(const void *settings, void *state, const struct app_start *st
 	shared->n_numbers = model_size(&shared->shape);
 	const size_t n_listed = fltrain_samples(shared) ? shared->n_seats : 0;
 	shared->states = recycling_create(start->arena, sizeof(struct session) + n_listed * sizeof(struct gradient *));
-	shared->backlogs = recycling_create(start->arena, shared->n_numbers * sizeof(double));
 	shared->reputations = recycling_create(start->arena, shared->n_trainers * sizeof(double));
 	scoring_start(shared, start);
 	if (fltrain->committee.plugin != NULL) {
@@ -100,7 +99,7 @@ void fltrain_start(const void *settings, void *state, const struct app_start *st
 	first->n_seats = shared->n_seats;
 	first->version = version_first(shared, start->seed);
 	first->stakes = arena_array(start->arena, int64_t, n);
-	first->latest = arena_array(start->arena, uint32_t, n);
+	first->heard = first->latest = arena_array(start->arena, uint32_t, n);
 	first->rows = arena_array(start->arena, const struct gradient *, shared->n_seats);
 	first->holders = arena_array(start->arena, uint32_t, shared->n_seats);
 	first->closers = first->attested = arena_array(start->arena, uint64_t, n / 64 + 1);

@@ -11,6 +11,7 @@
 /* The session fails if nobody has started it after FRUITLESS_MAX times `patience`, or after this many epochs if they are more. */
 #define START_EPOCHS_MIN 90
 #define CLOSERS_PART (5 + FL_CLOSE) /* of the digest, as in command_digest; these requests are never deferred */
+#define HEARD_PART (CLOSERS_PART + 1)
 /* A tick waits in the log behind earlier gradients, so a few of them let a slow or recovering log catch up. */
 #define TICKED_EPOCHS 3
 
@@ -219,6 +220,19 @@ static enum fltrain_reject check_gradient(const struct fltrain_shared *shared, c
 	return is_finite ? FL_FINE : FL_NOT_FINITE;
 }
 
+/* A gradient of the node has arrived in the open round. Even one that is too old shows that the node is running, since a slow
+ * node would otherwise never catch up with the rounds once they have stopped waiting for it. */
+static void hear(struct fltrain_shared *shared, struct session *next, uint32_t node)
+{
+	if (!shared->settings->common.has_grace) {
+		return;
+	}
+	uint32_t *heard = CHANGED(shared, next, heard, shared->n_validators);
+	heard[node] = next->version->number + 1;
+	next->digest_sum += part_digest(HEARD_PART, node, heard[node]) - part_digest(HEARD_PART, node, next->heard[node]);
+	next->heard = heard;
+}
+
 /* A gradient for an older version counts unless it is too old. It waits in the queue if the open round has enough. */
 static enum fltrain_reject submit(
 	struct fltrain_shared *shared, struct session *next, const struct command *command, uint64_t epoch)
@@ -231,20 +245,26 @@ static enum fltrain_reject submit(
 	if (next->phase != PHASE_TRAINING) {
 		return phase_reject(next);
 	}
-	if (version > now || version < fltrain_oldest_counted(shared->settings, now)) {
-		return version > now ? FL_EARLY : FL_STALE;
+	if (version > now) {
+		return FL_EARLY;
+	}
+	if (version < fltrain_oldest_counted(shared->settings, now)) {
+		hear(shared, next, node);
+		return FL_STALE;
 	}
 	if (version < next->latest[node]) {
 		return FL_DUPLICATE;
 	}
 	const bool finds_no_round = next->settling && version < fltrain_oldest_counted(shared->settings, now + 1);
 	if (finds_no_round || is_in_committee(next->version, node)) {
+		hear(shared, next, node);
 		return FL_LATE;
 	}
 	enum fltrain_reject reject = check_gradient(shared, command);
 	if (reject != FL_FINE) {
 		return reject;
 	}
+	hear(shared, next, node);
 	uint32_t *latest = CHANGED(shared, next, latest, shared->n_validators);
 	next->digest_sum += part_digest(1, node, version + 1) - part_digest(1, node, latest[node]);
 	latest[node] = (uint32_t)version + 1;
@@ -401,7 +421,7 @@ static void check_patience(struct fltrain_shared *shared, struct session *next, 
 	}
 }
 
-/* It takes f + 1 requests to end a grace period, or a wait for validators that are down. Without a common log, one request is
+/* It takes f + 1 requests to end a wait for validators that are down. Without a common log, one request is
  * enough, and can also end `patience`. */
 static enum fltrain_reject end_wait(
 	struct fltrain_shared *shared, struct session *next, const struct command *command, uint64_t epoch)
@@ -410,8 +430,8 @@ static enum fltrain_reject end_wait(
 	const int64_t wait = command->argument.integer[0];
 	const bool ends_patience = wait == session_wait(next) && lacks_common_log(shared);
 	const bool excuses = wait == (next->settling ? WAIT_DOWN_ATTESTERS : WAIT_DOWN_TRAINERS) &&
-		round_has_majority(shared, next);
-	const bool applies = ends_patience || excuses || (wait == WAIT_GRACE && next->is_in_grace);
+		round_can_go_on(shared, next);
+	const bool applies = ends_patience || excuses;
 	if (next->phase != PHASE_TRAINING || command->subject != next->version->number || !applies) {
 		return FL_WRONG_STATE;
 	}
@@ -612,8 +632,6 @@ static const struct session *next_state(
 	if (next->deferred != NULL && (next->n_events > 0 || command->kind == FL_REGISTER)) {
 		apply_deferred(shared, next, epoch);
 	}
-	next->is_in_grace = shared->settings->common.has_grace && next->phase == PHASE_TRAINING && !next->settling &&
-		round_has_quorum(shared, next);
 	session_update_digest(next);
 	from->next = next;
 	return next;
