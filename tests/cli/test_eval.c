@@ -300,9 +300,9 @@ TEST(scenarios_know_them)
 		"centered-clipping, majority], aggregator.before: [none, nnm]}\n");
 	expect("$SYNOD run krum.yaml -q -o krum.h5 && $SYNOD show krum.h5", 0, "completed");
 	expect("$SYNOD check krum.yaml", 0, "faulty: 3");
-	expect("$SYNOD check krum.yaml --set validators=7 --set workload.quorum=6", 1,
+	expect("$SYNOD check krum.yaml --set validators=7 --set workload.quorum=6 --set aggregator.faulty=2", 1,
 		"aggregator krum with faulty: 2 needs at least 7 predictions, but workload.quorum is 6");
-	expect("$SYNOD check krum.yaml --set sweep=none --set aggregator.kind=bulyan", 0, "faulty: 1");
+	expect("$SYNOD check krum.yaml --set sweep=none --set aggregator.kind=bulyan", 0, "if all sources report: 1");
 	expect("$SYNOD check krum.yaml --set sweep=none --set scorer=latency", 1,
 		"`latency` needs claimed latencies, but `dimweight` has none");
 	expect("$SYNOD list scorers", 0, "isolation");

@@ -118,7 +118,7 @@ TEST(check_prints_the_liars_that_the_rule_assumes)
 	expect("$SYNOD check x.yaml --set 'sweep={aggregator.faulty: [auto, 3]}'", 0, "2 points");
 	check("workload: readings\naggregator: trimmed-mean\nattacks: [{kind: targeted, count: 1}]", 0,
 		"faulty: auto  # if all sources report: 1");
-	check("workload: {kind: fltrain, population: 40, cohort: 10}\naggregator: krum", 0, "faulty: 3  # auto");
+	check("workload: {kind: fltrain, population: 40, cohort: 10}\naggregator: krum", 0, "all sources report: 3");
 }
 
 TEST(check_prints_the_quorum_that_runs)
