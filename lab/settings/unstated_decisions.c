@@ -87,8 +87,7 @@ static void add_quorum(const struct scenario_file *file, size_t point, struct po
 		return;
 	}
 	if (point_trains(scenario)) {
-		unstated_add(settings, point, "workload.quorum",
-			"auto, so a round waits for slow nodes, and very slow ones can prolong this grace period");
+		unstated_add(settings, point, "workload.quorum", "auto, so a round waits for its slowest running node");
 	} else if (point_has_stragglers(scenario)) {
 		unstated_add(
 			settings, point, "workload.quorum", "auto, so an item waits for late reports during a grace period");
@@ -202,12 +201,6 @@ static void add_rules(const struct scenario_file *file, size_t point, struct poi
 				studies_scorer && plugin_declares(&scenario->aggregator, "tolerates less than half of the reports")
 					? ", which resists attackers even without a scorer"
 					: ""));
-		if (point_trains(scenario) && scenario->attacks.n == 0 &&
-			(point_has_unequal_shards(file, point) ||
-				!scenario_says(file, point, "workload.compression", "none", true))) {
-			stored_remark_put(settings, point, "aggregator",
-				"on unequal data or sparse updates, a robust aggregator can lose much accuracy, so try `mean` if nobody attacks");
-		}
 	}
 	const struct scorer *scorer = (const void *)scenario->scorer.plugin;
 	if (applies_aggregator(scenario)) {

@@ -4,3 +4,4 @@ protocol: pbft
 stop: {items: 20}
 network: {latency: {kind: normal, mean: 10 ms, sd: 2 ms}}
 workload: {kind: fltrain}
+aggregator: median

@@ -10,6 +10,7 @@ stop: {items: 30}
 validators: 5
 protocol: monadbft
 workload: fltrain
+aggregator: median
 rewards: {kind: proportional, pool: 0.1 ether, epochs: 3, work: 50 s}
 record: [validators]
 sweep:

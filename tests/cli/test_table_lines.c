@@ -200,9 +200,8 @@ TEST(a_shift_within_the_noise_is_explained)
 	expect("COLUMNS=999 $SYNOD run t.yaml --kpi shift", 0, "partly due to having fewer reports");
 }
 
-TEST(the_line_names_the_clean_samples_of_fltrust_and_the_median_on_sparse_updates)
+TEST(the_line_names_the_clean_samples_of_fltrust)
 {
 	write_file("t.yaml", "validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 30}\n");
 	expect("COLUMNS=999 $SYNOD run t.yaml --set aggregator=fltrust", 0, "`workload.trusted_rows` is 100");
-	expect("COLUMNS=999 $SYNOD run t.yaml --set 'sweep={workload.compression: [none, top-k]}'", 0, "sparse updates");
 }

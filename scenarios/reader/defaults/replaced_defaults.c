@@ -1,5 +1,6 @@
 #include "replaced_defaults.h"
 
+#include "base/facts.h"
 #include "workloads/rule_program.h"
 
 #include <float.h>
@@ -147,6 +148,14 @@ const struct param *defaults_table(const struct reader *reader, const struct plu
 	return plugin ? plugin->params : scenario_params;
 }
 
+const char *defaults_own_aggregator(const struct reader *reader, const struct plugin *workload)
+{
+	const char *in_use = param_find(defaults_table(reader, NULL), "aggregator")->fallback;
+	const bool is_replaced = in_use != param_find(scenario_params, "aggregator")->fallback;
+	return !is_replaced && plugin_declares(&(struct plugin_value){workload, NULL}, "averages by default") ? "mean"
+																										  : NULL;
+}
+
 /* --- Writing --- */
 
 struct emitter {
@@ -181,12 +190,12 @@ static void add_default(struct text *out, const struct param *param)
 	text_add(out, rule ? "]" : "");
 }
 
-static void emit_table(struct text *out, const char *name, const struct param *table)
+static void emit_table(struct text *out, const char *name, const struct param *table, const struct param *left_out)
 {
 	size_t line = out->n, n = 0;
 	for (const struct param *param = table; param && param->name; param++) {
 		/* Without a default, lists are empty. */
-		if (param->flags & PARAM_REQUIRED || (param->kind == PARAM_NAMES && !param->fallback)) {
+		if (param == left_out || param->flags & PARAM_REQUIRED || (param->kind == PARAM_NAMES && !param->fallback)) {
 			continue;
 		}
 		if (n++ == 0) {
@@ -223,7 +232,7 @@ static void emit_plugin(struct emitter *emitter, const struct registry *registry
 		char name[200];
 		name_line(name, registry, plugin);
 		emitter->written[emitter->n++] = plugin;
-		emit_table(emitter->out, name, defaults_table(emitter->reader, plugin));
+		emit_table(emitter->out, name, defaults_table(emitter->reader, plugin), NULL);
 		if (plugin->from_file && plugin->params[0].name == NULL) { /* `synod cite` finds a shipped script by its line */
 			text_add(emitter->out, "  ");
 			text_add(emitter->out, name);
@@ -253,7 +262,13 @@ void defaults_emit(const struct reader *reader, const struct scenario *points, s
 {
 	struct emitter emitter = {.reader = reader, .out = out};
 	text_add(out, "defaults:\n");
-	emit_table(out, TOP, defaults_table(reader, NULL));
+	const struct param *keys = defaults_table(reader, NULL), *left_out = NULL;
+	for (size_t i = 0; i < n; i++) {
+		if (defaults_own_aggregator(reader, points[i].workload.plugin) != NULL) {
+			left_out = param_find(keys, "aggregator"); /* in the map, it would replace the workload's default */
+		}
+	}
+	emit_table(out, TOP, keys, left_out);
 	for (size_t i = 0; i < n; i++) {
 		emit_plugins_in(&emitter, scenario_params, &points[i]);
 	}

@@ -18,6 +18,8 @@
 void defaults_use(struct reader *reader, const struct tree *map);
 /* The parameters of a plugin, or with NULL the keys of a scenario, with the defaults in use. */
 const struct param *defaults_table(const struct reader *reader, const struct plugin *plugin);
+/* The default aggregator of a workload that has its own. NULL: it has none, or the map sets `aggregator`. */
+const char *defaults_own_aggregator(const struct reader *reader, const struct plugin *workload);
 /* Appends the key `defaults`, with the defaults in use for all plugins of these points. */
 void defaults_emit(const struct reader *reader, const struct scenario *points, size_t n, struct text *out);
 
