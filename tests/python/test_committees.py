@@ -140,11 +140,12 @@ class Committees(Case):
         self.assertTrue(math.isnan(result.runs["false_reject_rate"][0]))
 
     def test_the_default_quorum_tolerates_f_silenced_trainers(self):
-        for damage in ({"faults": [{"kind": "crash", "nodes": [7, 8, 9]}]},
-                       {"protocol": "central", "attacks": [{"kind": "censor", "nodes": [0], "of": [1, 2, 3]}]}):
+        """Censored nodes are running, so the start waits for them until `patience` ends, but no round does."""
+        censor = {"protocol": "central", "attacks": [{"kind": "censor", "nodes": [0], "of": [1, 2, 3]}]}
+        for damage, start_s in (({"faults": [{"kind": "crash", "nodes": [7, 8, 9]}]}, 0), (censor, 30)):
             runs = synod.run(training(FIXED | {"members": [4, 5, 6]}, quorum="auto"), **damage).runs
             self.assertEqual(runs["rounds"][0], 3)
-            self.assertLess(runs["simulated_s"][0], 2)
+            self.assertLess(runs["simulated_s"][0], start_s + 2)
 
     def test_a_weakened_committee_gets_a_note(self):
         colluding = FIXED | {"attackers": "collude"}

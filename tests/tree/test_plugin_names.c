@@ -29,6 +29,7 @@ static struct {
 	{"lab/settings/unstated_system.c", "protocol.pre_vote", "the same key with its path"},
 	{"analysis/runs/acted_timers.c", "protocol.heartbeat", "no item waits for the heartbeats of any protocol"},
 	{"analysis/runs/idle_defaults.c", NULL, "keys that the legend names for any protocol that has them"},
+	{"scenarios/reader/defaults/replaced_defaults.c", "aggregator", "the scenario's own key of this name"},
 	{"cli/bench.c", "raft", "the name of a benchmark"},
 	{"scenarios/reader/print.c", "unit", "a comment on the unit that a table states itself"},
 	{"workloads/apps/requests.c", "protocol.fast_path = on", "a condition that `synod list` prints"},

@@ -52,17 +52,17 @@ TEST(a_majority_does_not_wait_for_crashed_validators)
 	assert_run(run_text(text, "none", "[2, 3, 4, 6]"), "completed", "latency_p50_s > 29");
 }
 
-/* Five features with a common factor. The noise of the label is uniform on [-1/2, 1/2], so half its variance is 1/24. */
+/* Seventeen features with a common factor. The noise of the label is uniform on [-1/2, 1/2], so half its variance is 1/24. */
 static void write_correlated_table(char *path)
 {
 	struct random_stream stream = random_stream_make(5, RANDOM_ITEM, 0);
 	FILE *file = fdopen(mkstemp(path), "w");
 	assert_non_null(file);
-	fputs("a,b,c,d,e,y\n", file);
+	fputs("a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p,q,y\n", file);
 	for (int row = 0; row < 500; row++) {
 		const double common = 3 * random_unit(&stream);
 		double label = random_unit(&stream) - 8;
-		for (int k = 0; k < 5; k++) {
+		for (int k = 0; k < 17; k++) {
 			const double feature = common + random_unit(&stream);
 			label += k % 2 == 0 ? feature : feature / 2;
 			fprintf(file, "%.4f,", feature);
@@ -78,10 +78,11 @@ TEST(slow_nodes_do_not_destabilise_a_regression)
 	char path[] = "/tmp/synod-correlated-XXXXXX";
 	write_correlated_table(path);
 	for (size_t i = 0; i < sizeof(rules) / sizeof(*rules); i++) {
-		assert_run(run_text("validators: 7\nprotocol: raft\naggregator: %s\n"
-							"workload: {kind: fltrain, model: linear, data: %s, rounds: 150,\n"
-							"  compute: [1 s, 1 s, 1 s, 1 s, 1 s, 3.5 s, 1 s]}\n",
-					   rules[i], path),
+		assert_run(
+			run_text("validators: 4\nprotocol: raft\naggregator: %s\n"
+					 "workload: {kind: fltrain, model: linear, data: %s, rounds: 150, minibatch: 0, shards: sorted,\n"
+					 "  compute: [1 s, 1.5 s, 1 s, 1 s]}\n",
+				rules[i], path),
 			"completed", "loss < .0833, gradient_age_mean = 0");
 	}
 	unlink(path);
