@@ -131,7 +131,7 @@ TEST(default_timers_that_discard_honest_gradients_are_named)
 		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 60, compute: 1 s}\n"
 		"faults: [{kind: partition, groups: [[6]], from: 2 s, until: 45 s}]\n");
 	expect_note("", staleness, false); /* it discards one gradient in 400 */
-	expect_note("", patience, false);
+	expect_note("--set workload.quorum=5", patience, false);
 	expect_note("--set workload.quorum=n", patience, true);
 	expect_note("--set workload.quorum=n --set workload.patience=30", patience, false);
 	expect_note("--set 'faults=[]' --set workload.compute=0s", patience, false);

@@ -100,7 +100,7 @@ TEST(a_training_names_the_defaults_that_its_unequal_nodes_meet)
 {
 	write_file("t.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\n");
 	expect("$SYNOD run t.yaml | grep '^defaults'", 1, NULL);
-	expect("$SYNOD run t.yaml --set 'workload.shards={kind: dirichlet, alpha: 0.5}'", 0, "`aggregator` is median");
+	expect("$SYNOD run t.yaml --set 'workload.shards={kind: dirichlet, alpha: 0.5}'", 0, "`aggregator` is mean");
 	expect("$SYNOD run t.yaml --set 'workload.compute=[10 ms, 10 ms, 10 ms, 15 ms]'", 0, "`workload.quorum` is auto");
 }
 
@@ -224,13 +224,6 @@ TEST(a_busy_cpu_with_one_client_is_not_called_the_capacity)
 		"validators: 7\nprotocol: pbft\nworkload: requests\nnode: {receive: 10 ms}\nnetwork: {latency: 1 ms}\nstop: {items: 100}\n");
 	expect("$SYNOD run t.yaml", 0, "More clients may still raise the throughput");
 	expect("$SYNOD run t.yaml --set protocol.batch=1 | grep 'More clients'", 1, NULL);
-}
-
-TEST(the_line_says_what_the_median_costs_on_unequal_data)
-{
-	write_file("t.yaml", "validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 3, shards: sorted}\n");
-	expect("$SYNOD run t.yaml", 0, "`aggregator` is median (on unequal data");
-	expect("$SYNOD run t.yaml --long --set workload.shards=equal | grep 'on unequal data'", 1, NULL);
 }
 
 TEST(local_steps_name_the_optimiser_and_their_free_time)
@@ -443,7 +436,7 @@ TEST(the_line_names_the_aggregator_if_the_sweep_changes_the_loss)
 	write_file("t.yaml",
 		"validators: 4\nprotocol: raft\nworkload: {kind: fltrain, evaluate_every: 100}\n"
 		"sweep: {workload.rounds: [60, 100]}\n");
-	expect("$SYNOD run t.yaml", 0, "`aggregator` is median");
+	expect("$SYNOD run t.yaml", 0, "`aggregator` is mean");
 }
 
 /* Of four validators, three get the same proposal, and decide while the fourth waits. Of seven, too few get it. */

@@ -21,9 +21,9 @@ TEST(a_quorum_lets_liars_in_whatever_the_application_is)
 	prints(CAUSES(""), "The quorum");
 	prints(KPI_OF("outside_honest", "--set 'sweep={workload.quorum: [auto, n]}'"), "1 0");
 	prints(CAUSES("--set workload.quorum=n"), "");
-	write_file("t.yaml", SEVEN "workload: {kind: fltrain, data: synthetic, rows: 140, rounds: 3}\n");
+	write_file("t.yaml", SEVEN "workload: {kind: fltrain, data: synthetic, rows: 140, rounds: 3, quorum: 5}\n");
 	prints(CAUSES(""), "The quorum");
-	prints(KPI_OF("outside_honest", "--set 'sweep={workload.quorum: [auto, n]}'") " | awk '{print ($1 > 0)}'", "1 0");
+	prints(KPI_OF("outside_honest", "--set 'sweep={workload.quorum: [5, auto]}'") " | awk '{print ($1 > 0)}'", "1 0");
 	prints(KPI_OF("outside_honest", "--set workload.quorum=n --set workload.clip=0.001"), "0");
 }
 

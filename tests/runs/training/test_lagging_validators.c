@@ -10,7 +10,7 @@ static double outage_s(const char *protocol, const char *kind, const char *span,
 {
 	char fault[100];
 	snprintf(fault, sizeof(fault), "{kind: %s, nodes: [4], %s}", kind, span);
-	struct outcome *outcome = run_text(TRAINING SMALL "%s}\n", protocol, fault, keys);
+	struct outcome *outcome = run_text(TRAINING SMALL "quorum: 5, %s}\n", protocol, fault, keys);
 	assert_verdict(outcome, "completed");
 	assert_kpis(outcome, "unanswered = 0");
 	const double longest_s = kpi(outcome, "outage_max_s");
