@@ -237,7 +237,8 @@ void convergence_start(struct lab *lab, struct host_ops *ops)
 
 /* --- The end of the run --- */
 
-/* As for chains, the KPI `divergence` of requests compares the logs that the live replicas hold at the end. */
+/* As for chains, the KPI `divergence` of requests compares the logs that the live replicas hold at the end. A
+ * position that one of the diverged logs has not reached does not count as agreement (measure/divergence.h). */
 static void compare_positions(struct lab *lab)
 {
 	const struct converging_replica *list = convergence_of(lab)->list;
@@ -250,18 +251,27 @@ static void compare_positions(struct lab *lab)
 		}
 	}
 	lab->watch->positions.n = end;
+	uint64_t open_from = end;
 	for (uint64_t position = begin; position < end; position++) {
 		transaction_id first = TRANSACTION_NONE;
 		bool differs = false;
+		uint64_t shortest = open_from; /* of the logs that have this position */
 		for (uint32_t i = 0; i < lab->world.n_validators; i++) {
 			const struct tentative_log *log = replica_of(lab, i)->final_log;
 			const uint64_t at = position - list[i].n_positions;
 			if (log != NULL && lab->world.nodes[i].alive && position >= list[i].n_positions && at < log->n_commands) {
 				first = first == TRANSACTION_NONE ? log->commands[at] : first;
 				differs |= log->commands[at] != first;
+				const uint64_t length = list[i].n_positions + log->n_commands;
+				shortest = length < shortest ? length : shortest;
 			}
 		}
-		lab->watch->positions.n_diverged += differs;
+		if (differs) {
+			lab->watch->positions.n_diverged++;
+			open_from = shortest;
+		} else if (position >= open_from) {
+			lab->watch->positions.n--;
+		}
 	}
 }
 

@@ -186,31 +186,8 @@ static bool others_differ(const struct lab *lab, uint32_t witness)
 	return false;
 }
 
-/* A run ends when all clients have their answers. Does another honest validator still wait for an item's deadline? */
-static bool ends_before_closings(const struct lab *lab)
-{
-	if (!replicas_may_differ(lab) || lab->environment->exchange != NULL || items_of(lab->app) == NULL ||
-		lab->ending.phase != PHASE_DRAINING) {
-		return false;
-	}
-	for (uint64_t item = lab->items->n; item-- > lab->items->first;) {
-		for (uint32_t i = 0; i < lab->replicas->n; i++) {
-			if (!application_outcome(replica_of(lab, i)->state, item).closed && standing_of(lab, i) == CORRECT) {
-				return item_of(lab, item)->closed_somewhere;
-			}
-		}
-		if (sim_time_add(item_of(lab, item)->arrived, lab->common->deadline_ns) < lab->world.now) {
-			break;
-		}
-	}
-	return false;
-}
-
 void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const double *values)
 {
-	if (ends_before_closings(lab)) {
-		outside_add_note(lab->environment, NOTE("open-closings"));
-	}
 	const uint32_t witness = viewpoint_witness(lab);
 	const bool is_honest = standing_of(lab, witness) != UNFIT;
 	if (is_honest ? !others_differ(lab, witness) : !replicas_may_differ(lab)) {

@@ -71,8 +71,5 @@ void totality_note_far_behind(struct lab *lab)
 	outside_add_note(lab->environment,
 		NOTE("far-behind", PHRASE("%u", farthest), PHRASE("%s%.3g s", bound, longest_s),
 			PHRASE("%llu of %llu", (unsigned long long)n_executed(lab, farthest), (unsigned long long)last),
-			n > 1 ? PHRASE(", and a total of %u validators are far behind", n) : "",
-			lab->watch->positions.n_diverged > 0
-				? "`divergence` treats the instances that it lacks as agreed, and so understates the disagreement"
-				: "The system may therefore be less fault-tolerant than it seems. To test this, crash another validator"));
+			n > 1 ? PHRASE(", and a total of %u validators are far behind", n) : ""));
 }

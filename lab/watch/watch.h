@@ -31,12 +31,19 @@ struct instance_record {
 	uint64_t accepted_digest;      /* digest of the batch when a client accepted an answer from it; 0: none did */
 };
 
+/* The items that a validator has decided while it was honest (measure/divergence.h). */
+struct decided_items {
+	uint64_t *bits; /* by item */
+	size_t n_words;
+};
+
 /* Where the protocol promises no order: the transaction at each position. */
 struct positions {
 	transaction_id *transactions;
 	bool *diverged;
 	size_t n, capacity;
-	uint64_t n_diverged; /* items with different values count here, too */
+	uint64_t n_diverged;           /* items with different values count here, too */
+	struct decided_items *decided; /* by validator; NULL: no item is decided yet */
 };
 
 struct violation {

@@ -211,13 +211,6 @@ TEST(the_line_says_that_a_reputation_ignores_the_current_report)
 	expect("$SYNOD run t.yaml --set scorer.present=on | grep -e 'is off' -e scorer.of", 1, NULL);
 }
 
-TEST(a_validator_that_stops_after_a_conflict_is_said_to_lower_the_divergence)
-{
-	write_file(
-		"t.yaml", "validators: 4\nprotocol: pbft\nworkload: requests\nattacks: [{kind: equivocate, nodes: [0, 1]}]\n");
-	expect("$SYNOD run t.yaml", 0, "understates the disagreement");
-}
-
 TEST(a_busy_cpu_with_one_client_is_not_called_the_capacity)
 {
 	write_file("t.yaml",

@@ -130,15 +130,14 @@ static bool follows_the_course(const char *name)
 }
 
 /* Items that wait for their deadline overlap, so that times and messages depend on the order of the turns. Then only the
- * errors are compared, and the disagreement unless a note says that it lacks decisions. */
+ * errors are compared, since the disagreement leaves out the last items if some validators still wait for them. */
 static bool is_excused_by_deadlines(const struct attempt *attempt, const struct kpi *declared)
 {
 	if (kpi(&attempt->before, "unanswered") == 0 && kpi(&attempt->before, "latency_max_s") <= 0.25) {
 		return false;
 	}
 	if (strcmp(declared->name, "disagreement") == 0) {
-		return strstr(attempt->before.summary.notes, "were still waiting for reports") != NULL ||
-			strstr(attempt->after.summary.notes, "were still waiting for reports") != NULL;
+		return true;
 	}
 	const bool has_unit = declared->unit != NULL && strcmp(declared->unit, UNIT_OF_VALUES) == 0;
 	return !has_unit && strcmp(declared->name, "accuracy") != 0 && strcmp(declared->name, "corruption_rate") != 0;

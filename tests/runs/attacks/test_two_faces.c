@@ -67,6 +67,30 @@ static size_t count_rejects(const struct outcome *outcome, const char *reject)
 	return n;
 }
 
+/* The halves differ by (100 + 100) / 5 in each item that both decide. The later items, on which one half agrees with itself,
+ * do not count. */
+TEST(items_that_one_half_has_not_decided_are_no_agreement)
+{
+	assert_run(
+		run_text(
+			"validators: 5\nprotocol: none\nscorer: none\naggregator: mean\nstop: {time: 20 s}\n"
+			"workload: {kind: readings, data: walk, quorum: n, arrivals: {kind: regular, rate: 1 /s}, deadline: 200 ms}\n"
+			"faults: [{kind: pause, nodes: [1, 3], from: 4500 ms, until: 9999 s}]\nattacks: [%s]\n",
+			FACES("nodes: [0]", 100, -100)),
+		"", "divergence = 1, disagreement = 40 +- 1e-9");
+}
+
+/* The logs have no position in common, but one of them is shorter. */
+TEST(positions_that_a_diverged_log_has_not_reached_are_no_agreement)
+{
+	assert_run(run_text("validators: 4\nprotocol: qbft\nworkload: requests\nstop: {items: 50}\n"
+						"attacks: [{kind: equivocate, nodes: [0, 1]}]\n"),
+		"unsafe", "divergence = 1");
+	assert_run(run_text("validators: 4\nprotocol: eventual\nworkload: {kind: requests, clients: 4}\nstop: {time: 2 s}\n"
+						"faults: [{kind: partition, groups: [[0, 1, 2], [3]], from: 0 s}]\n"),
+		"", "divergence = 1");
+}
+
 TEST(without_a_protocol_two_lies_keep_validators_apart)
 {
 	assert_run(ten("none", "mean", THREE, ""), "completed", "disagreement = 60 +- 1e-12, disagreement_rate = 1");
