@@ -1,7 +1,7 @@
 /* See earlier_runs.h.
  *
- * When `run` extends or reuses a result, it simulates failed runs again, and also runs that did not measure a KPI or
- * column that the new sweep needs.
+ * When `run` extends or reuses a result, it simulates failed runs again, and also runs that start a program or did not
+ * measure a KPI or column that the new sweep needs.
  *
  * Comments, the sweep's other points, `title`, `replications`, `compress`, `skip_unfit`, `workload.guessed`, claims
  * and panels do not prevent the reuse of a run. A point is not reused if it reads a pipe, or if another point of the
@@ -148,9 +148,7 @@ static struct extension *open_extended(
 	const struct earlier_request *request, bool is_same_sweep, struct results_error *refusal)
 {
 	struct results_error error = {0};
-	struct wanted_sweep sweep = request->sweep;
-	sweep.repeats_programs = true;
-	struct extension *extension = extension_open(request->output, &sweep, &error);
+	struct extension *extension = extension_open(request->output, &request->sweep, &error);
 	if (extension == NULL) {
 		*refusal = error;
 		return NULL;
@@ -238,36 +236,11 @@ static bool begin_extension(
 	return good;
 }
 
-/* If the further points of a sweep change a setting that all points share, none of the earlier runs fits. Moves their file
- * aside, and returns true if it has done so. */
-static bool makes_way_for_extension(const struct earlier_request *request)
-{
-	struct results_error error = {0};
-	struct results_file *old = results_open(request->output, &error);
-	const bool changes_all = old != NULL && diff_extension_changes_all(results_header(old), request->sweep.header);
-	results_close(old);
-	char saved[PATH_MAX];
-	name_saved_result(request->output, saved);
-	if (!changes_all || rename(request->output, saved) != 0) {
-		return false;
-	}
-	notice_remark(
-		"the new points change the default length or retransmissions of all points, so all are simulated again; the "
-		"earlier result is saved as %s",
-		saved);
-	return true;
-}
-
 /* Opens the journal beside the output, with the runs of the result that it extends. NULL: see `error`. */
 static struct journal *open_beside(const struct earlier_request *request, bool *extends, struct results_error *error)
 {
 	const char *output = request->output;
 	enum results_found found = results_find(output, request->sweep.header, request->force, error);
-	if (found == FOUND_OTHER_SCENARIO && request->sweep.shard.count == 0 && !results_begun(output) &&
-		makes_way_for_extension(request)) {
-		*error = (struct results_error){0};
-		found = FOUND_NOTHING;
-	}
 	const bool is_other = found == FOUND_OTHER_SCENARIO || found == FOUND_OTHER_INPUTS;
 	/* A shard only contains runs of its own sweep. */
 	const bool may_fit = found == FOUND_FINISHED || found == FOUND_PART ||
@@ -305,7 +278,7 @@ static void tell_of_reuse(const char *path, const struct extension_fit *fit, int
 	}
 	const char *cause = fit->n_runs == 0 ? "it has none" : fit->cause;
 	fprintf(stderr, "%sno run of %s is reused, since %s\n", NOTICE_LABEL("synod: note: ", NOTICE_NOTE, "not_reused"),
-		path, fit->n_fitting > 0 ? "its fitting runs have failed or are there already" : cause);
+		path, fit->n_fitting > 0 ? "its fitting runs have failed, start a program or are there already" : cause);
 }
 
 /* Without a journal, it only checks that the files can be read. One file is open at a time, since there may be many shards. */
@@ -336,16 +309,13 @@ static bool fill(
 	} else if (n_held > 0) {
 		notice_remark("continuing %s: %llu of %llu runs are complete", request->output, (unsigned long long)n_held,
 			(unsigned long long)request->n_needed);
+		note_unchecked_files(request->sweep.file);
 	}
-	const uint64_t n_extended = extends ? journal_count(journal) : 0; /* none of these runs has started a program */
 	if (!reuse_all(request, journal, error)) {
 		return false;
 	}
 	if (journal_count(journal) > n_held && scenario_has_claims(request->sweep.file)) {
 		notice_remark("if you chose a claim after seeing these runs, test it with another seed");
-	}
-	if (journal_count(journal) > n_extended) {
-		note_unchecked_files(request->sweep.file);
 	}
 	return true;
 }

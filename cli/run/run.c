@@ -46,7 +46,8 @@ static const struct option_spec options[] = {
 		"skip sweep points whose settings are incompatible, and list them, as `skip_unfit: on` does"},
 	{"--resume", NULL, NULL, "continue an interrupted run; this is the default if the run's files exist"},
 	{"--reuse", NULL, "OLD.h5",
-		"copy the runs with matching settings from this earlier result, and simulate only the rest (repeatable)"},
+		"copy the runs with matching settings from this earlier result, and simulate only the rest (repeatable). "
+		"Runs that start an external program are always simulated again"},
 	{"--force", NULL, NULL,
 		"overwrite an existing result file, even if it is unfinished or belongs to another scenario"},
 	{"--strict", NULL, NULL,

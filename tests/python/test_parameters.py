@@ -521,7 +521,7 @@ class Studies(Case):
         synod.call("verify", "grid.zip", allow_external=True, jobs=1)
         more, notes = notes_of(self.EXACT, sweep={**grid, "aggregator.a": [1.5, 2.5]}, reuse=result, jobs=1)
         numpy.testing.assert_allclose(more.runs.mae, [1.5, 3, 2.5, 5], 1e-5)
-        self.assertIn("2 of its 6 runs are reused", notes)
+        self.assertNotIn("runs are reused", notes)
 
     def test_a_scenario_file_and_a_nested_sweep(self):
         Path("s.yaml").write_text(json.dumps({**self.EXACT, "aggregator": "mean"}))

@@ -151,7 +151,5 @@ const char *diff_other_scenario(
 	const struct results_header *a, const struct results_header *b, char out[OTHER_SCENARIO_BYTES]);
 /* The same for a setting on which runs depend. False: the words name none. */
 bool diff_other_runs(const struct results_header *a, const struct results_header *b, char out[OTHER_SCENARIO_BYTES]);
-/* Does B extend the sweep of A by points that change a default which all points share, such as their length? */
-bool diff_extension_changes_all(const struct results_header *a, const struct results_header *b);
 
 #endif

@@ -173,14 +173,6 @@ static void write_program(const char *action)
 }
 #define RUN_PROGRAM RUN "p.yaml --allow-external -j 1 "
 
-TEST(reused_runs_start_no_program)
-{
-	write_program("");
-	expect(RUN_PROGRAM "-o p.h5 && " RUN_PROGRAM "--set replications=3 --reuse p.h5 -o p3.h5 && wc -l <starts.log", 0,
-		"3\n");
-	expect(RUN_PROGRAM "--reuse p.h5", 0, "were not checked for changes");
-}
-
 /* The program reports the loss that it finds in a file which its command does not name. */
 static void write_reading_program(void)
 {
@@ -199,6 +191,13 @@ TEST(a_changed_file_of_a_program_gives_new_runs_and_the_earlier_result_is_saved)
 	expect("echo 3 >loss.txt && " RUN_PROGRAM "-o p.h5 --set replications=3", 0, "saved as p.h5.2");
 	expect(RUN_PROGRAM "-o pmore.h5 --set replications=3 && cmp p.h5 pmore.h5 && cmp p.h5.2 pnew.h5", 0, NULL);
 	expect("echo 4 >loss.txt && " RUN_PROGRAM "-o p.h5 --set replications=3 --force && ls p.h5.* | wc -l", 0, "2\n");
+}
+
+TEST(reuse_takes_no_run_of_a_program)
+{
+	write_reading_program();
+	expect("echo 2 >loss.txt && " RUN_PROGRAM "--reuse p.h5 -o preused.h5", 0, "no run of p.h5 is reused");
+	expect(RUN_PROGRAM "-o pnew.h5 && cmp preused.h5 pnew.h5", 0, NULL);
 }
 
 TEST(unchanged_runs_of_a_program_leave_no_copy)
@@ -228,6 +227,7 @@ TEST(runs_without_a_program_are_reused_beside_those_with_one)
 	write_reading_program();
 	setenv("MODELS", "sweep.workload.model=[linear, {kind: external, command: sh p.sh, parameters: 1}]", 1);
 	expect("for i in 1 2; do " RUN_PROGRAM "--set \"$MODELS\" -o pboth.h5; done", 0, "2 of 4 runs are reused");
+	expect(RUN_PROGRAM "--set \"$MODELS\" --reuse pboth.h5", 0, "2 of its 4 runs are reused");
 }
 
 TEST(merging_repeated_shards_keeps_the_earlier_result)
