@@ -21,6 +21,29 @@ static double mean_of(const char *kpi, const char *options)
 	return mean;
 }
 
+TEST(unknown_names_in_the_map_of_defaults_are_refused)
+{
+	write_file("s.yaml", "validators: 3\nprotocol: raft\nworkload: requests\nstop: {items: 5}\n");
+	static const char *const wrong[][2] = {
+		{"{protocol raft: {prevote: off}}", "`pre_vote`"},
+		{"{protocol rafft: {batch: 1}}", "`protocol raft`"},
+		{"{protocol: {election_timeot.auto: [10, 1 s]}}", "`election_timeout.auto`"},
+		{"{protocol raft: {view_timeout: 1 s}}", "`view_timeout`"},
+		{"{scenario: {stop: {events: 77}}}", "`stop`"},
+		{"{protocol raft: 1}", "`protocol raft`"},
+	};
+	expect("$SYNOD run s.yaml -q --force -o stored.h5", 0, NULL);
+	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+		setenv("MAP", wrong[i][0], 1);
+		expect("(cat s.yaml; echo \"defaults: $MAP\") | $SYNOD check -", 1, wrong[i][1]);
+		expect("$SYNOD check s.yaml --set \"defaults=$MAP\"", 1, wrong[i][1]);
+		expect("$SYNOD check stored.h5 --set \"defaults=$MAP\"", 1, wrong[i][1]);
+	}
+	expect("$SYNOD check stored.h5 --set defaults.protocol.bach=1", 1, "`batch`");
+	expect(
+		"$SYNOD check s.yaml --set 'defaults={protocol: {view_timeout: 1 s}, scenario: {stop.events: 77}}'", 0, NULL);
+}
+
 static void expect_mean(const char *kpi, const char *options, double wanted, double margin)
 {
 	const double mean = mean_of(kpi, options);

@@ -8,7 +8,7 @@
  * PARAMETER.auto is the rule for `auto`: 20 one-way delays, at least 1 s; a range has two such rules. A line `protocol`
  * is for all protocols, and the line `scenario` for the scenario's own keys. The text in a result file ends with such
  * a map, so that its settings stay the same when a later version changes a default. Lines and keys that name nothing are
- * ignored, since a stored map may come from any version. */
+ * ignored there, since a stored map may come from any version. */
 #ifndef REPLACED_DEFAULTS_H
 #define REPLACED_DEFAULTS_H
 
@@ -16,6 +16,8 @@
 
 /* Uses the defaults that the value of the key `defaults` names. NULL: those of the tables. */
 void defaults_use(struct reader *reader, const struct tree *map);
+/* Refuses the lines and keys that name nothing, unless they are part of a stored text. The map may be NULL. */
+void defaults_check_names(const struct tree *map, struct diagnostics *diagnostics);
 /* The parameters of a plugin, or with NULL the keys of a scenario, with the defaults in use. */
 const struct param *defaults_table(const struct reader *reader, const struct plugin *plugin);
 /* The default aggregator of a workload that has its own. NULL: it has none, or the map sets `aggregator`. */

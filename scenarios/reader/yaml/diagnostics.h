@@ -19,6 +19,8 @@ struct source {
 	unsigned rank;  /* sources are printed in this order */
 	bool has_lines; /* positions have a line and column; false for --set */
 	bool is_passed; /* standard input or --set, whose text a user of Python has never seen */
+	bool
+		is_stored; /* the text of a result, whose runs exist already, so that doubtful settings are no reason to refuse it */
 };
 
 struct place {
