@@ -598,32 +598,6 @@ static bool some_flat(const struct curves *curves, const struct curves_drawing *
 	return false;
 }
 
-/* Limits the x axis of a panel to the part in which some curve changes, if this is less than half. */
-static bool fit_x(struct curves *curves, size_t n_rows, size_t p, struct panel *panel)
-{
-	size_t n_colours = curves->layout.axes[AXIS_COLOUR].n;
-	double from = INFINITY, until = -INFINITY;
-	for (size_t i = 0; i < n_rows * n_colours; i++) {
-		size_t row = i / n_colours;
-		const struct curve *curve = &curves->all[row * curves->n_curves + p * n_colours + i % n_colours];
-		double visible = .005 * panel_end(curves, row, p);
-		for (size_t k = 1; k < curve->n; k++) {
-			const struct interval *y = &curve->points[k].y, *last = &curve->points[k - 1].y;
-			if ((y->n > 0) != (last->n > 0) || (y->n > 0 && fabs(y->mean - last->mean) > visible)) {
-				from = fmin(from, curve->points[k - 1].x - curve->step);
-				until = fmax(until, curve->points[k].x + curve->step);
-			}
-		}
-	}
-	double room = (until - from) / 4;
-	if (from > until || !(until - from + 2 * room < (panel->x_max - panel->x_min) / 2)) {
-		return false;
-	}
-	panel->x_min = fmax(panel->x_min, from - room);
-	panel->x_max = fmin(panel->x_max, until + room);
-	return true;
-}
-
 enum figure_outcome curves_draw(
 	struct curves *curves, const struct curves_drawing *drawing, const void *of, struct results_error *error)
 {
@@ -640,15 +614,8 @@ enum figure_outcome curves_draw(
 	layout_describe_runs(&curves->layout, curves->samples == NULL && curves->spread != SPREAD_RUNS, curves->caption,
 		sizeof(curves->caption));
 	size_t n_rows = grid ? 1 : drawing->n_rows;
-	bool own_y = some_flat(curves, drawing, n_rows), cut = false;
+	const bool own_y = some_flat(curves, drawing, n_rows);
 	curves_caption_add(curves, "%s", own_y ? " Each panel has its own y axis." : "");
-	struct panel *own = memory_zeroed(panels->n, sizeof(*own)); /* of each column: its part of the x axis */
-	for (size_t i = 0; i < panels->n; i++) {
-		own[i] = drawing->panels[0];
-		cut |= drawing->over_time && !range_is_given(&curves->job->request->x_range) &&
-			fit_x(curves, n_rows, i, &own[i]);
-	}
-	curves_caption_add(curves, "%s", cut ? " Time axes are cut where nothing changes." : "");
 	size_t columns = grid ? grid_columns(panels->n) : panels->n;
 	struct page page = {.title = title,
 		.caption = curves->caption,
@@ -680,7 +647,6 @@ enum figure_outcome curves_draw(
 	plot_measure(&plot, curves->job->request, &page);
 	page.top_pt += curves_notes_pt(curves, &plot);
 	if (!plot_begin(&plot, curves->job->request, curves->job->name, &page, error)) {
-		free(own);
 		return FIGURE_FAILED;
 	}
 	for (size_t i = 0; i < n_rows * panels->n; i++) {
@@ -689,15 +655,14 @@ enum figure_outcome curves_draw(
 		panel.column = column % columns;
 		panel.row = grid ? column / columns : row;
 		panel.title = row == 0 ? panels->names[column] : NULL;
-		panel.x_min = own[column].x_min;
-		panel.x_max = own[column].x_max;
+		panel.x_min = drawing->panels[0].x_min;
+		panel.x_max = drawing->panels[0].x_max;
 		double end = own_y && !panel.log_y && panel.y_min == 0 ? panel_end(curves, row, column) : 0;
 		panel.y_max = end > 0 ? end * 1.06 : panel.y_max;
 		plot_panel(&plot, &panel);
 		curves_draw_panel(
 			curves, drawing, &curves->all[row * curves->n_curves + column * colours->n], &panel, &plot, of);
 	}
-	free(own);
 	theories_log(&curves->theories, curves->job->request->log);
 	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
 }

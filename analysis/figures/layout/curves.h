@@ -91,7 +91,6 @@ struct curves_drawing {
 	size_t n_rows;                    /* rows of panels, one for each KPI; 0: one KPI, whose panels form a grid */
 	double panel_pt;                  /* 0: as in a grid */
 	double top_pt;                    /* room for labels above each panel */
-	bool over_time;                   /* limit the x axis to the time in which something changes */
 	bool tics_at_points;              /* on a logarithmic x axis */
 	struct legend_item more[2];       /* further items of the legend, if they have a text */
 	bool cut;                         /* cut bands at the lower end of the panel, which gnuplot does not do */
