@@ -118,11 +118,12 @@ char *unicode_composed(const char *text)
 	return unicode_is_ascii(text, strlen(text)) ? memory_copy_text(text) : mapped(text, 0);
 }
 
+/* Variants of a letter, such as full-width ones, become the plain letter too (NFKC). */
 char *unicode_folded(const char *text)
 {
 	const size_t n = strlen(text);
 	if (!unicode_is_ascii(text, n)) {
-		return mapped(text, UTF8PROC_CASEFOLD);
+		return mapped(text, UTF8PROC_CASEFOLD | UTF8PROC_COMPAT);
 	}
 	char *folded = memory_copy_text(text);
 	for (size_t i = 0; i < n; i++) {
@@ -135,7 +136,8 @@ char *unicode_folded(const char *text)
 static int32_t first_folded(int32_t code)
 {
 	int32_t parts[PARTS_MAX] = {code};
-	utf8proc_decompose_char(code, parts, PARTS_MAX, UTF8PROC_CASEFOLD | UTF8PROC_DECOMPOSE, &(int){0});
+	utf8proc_decompose_char(
+		code, parts, PARTS_MAX, UTF8PROC_CASEFOLD | UTF8PROC_COMPAT | UTF8PROC_DECOMPOSE, &(int){0});
 	return parts[0];
 }
 

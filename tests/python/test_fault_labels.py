@@ -13,7 +13,8 @@ import pandas
 SOURCES = list("pqrstuv")
 LABELS = [f"{source}_fault" for source in SOURCES]
 KPIS = ["detection_precision", "detection_recall", "detection_f1", "auc"]
-SPELLINGS = [(0, 1), (False, True), ("normal", "stuck"), (None, "drift"), ("No", "Yes"), (0, 16), (None, 1.0)]
+SPELLINGS = [(0, 1), (False, True), ("normal", "stuck"), (None, "drift"), ("No", "Yes"), (0, 16), (None, 1.0),
+             ("ＯＫ", "ｓｔｕｃｋ"), ("０", "１")]
 SMALL = "item,source,value,state\n" + "".join(
     f"{item},{source},{10 + item + at / 10},{{}}\n" for item in range(2) for at, source in enumerate("xyz"))
 

@@ -9,6 +9,7 @@
 #include "source_reader.h"
 
 #include "base/text_wrap.h"
+#include "base/unicode.h"
 #include "tables/csv.h"
 #include "tables/take_columns.h"
 
@@ -16,7 +17,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #define KEY "fault_labels"
 #define NAMES_LISTED_BYTES 1000 /* in the account */
@@ -26,12 +26,11 @@
 enum label { LABEL_EMPTY, LABEL_SOUND, LABEL_FLAG, LABEL_NAME, LABEL_UNKNOWN };
 
 /* The key `missing` concerns the values, so it does not apply here. Its 0 or -1 would otherwise erase labels. */
-static enum label label_of(const struct csv_table *table, size_t row, size_t column)
+static enum label label_of_folded(const struct csv_table *table, size_t row, size_t column, const char *text)
 {
-	const char *text = csv_text(table, row, column);
 	double number = cell_number(table, row, column);
 	if (isnan(number) && text != NULL && *text != '\0' && text[strspn(text, "0123456789")] == '\0') {
-		number = strtod(text, NULL); /* the column is stated to have classes */
+		number = strtod(text, NULL); /* the digits are full-width, or the column is stated to have classes */
 	}
 	if (!isnan(number)) {
 		if (number == 0) {
@@ -54,6 +53,15 @@ static enum label label_of(const struct csv_table *table, size_t row, size_t col
 	return label_is_doubtful(text) ? LABEL_UNKNOWN : LABEL_NAME;
 }
 
+static enum label label_of(const struct csv_table *table, size_t row, size_t column)
+{
+	const char *text = csv_text(table, row, column);
+	char *folded = text == NULL ? NULL : unicode_folded(text);
+	const enum label label = label_of_folded(table, row, column, folded);
+	free(folded);
+	return label;
+}
+
 /* Are two cells of a column the same number or the same word? */
 static bool are_equal(const struct csv_table *table, size_t column, size_t row, size_t other)
 {
@@ -61,7 +69,7 @@ static bool are_equal(const struct csv_table *table, size_t column, size_t row, 
 	if (cell_number(table, row, column) == cell_number(table, other, column)) {
 		return true;
 	}
-	return text != NULL && strcasecmp(text, csv_text(table, other, column)) == 0;
+	return text != NULL && unicode_same_folded(text, csv_text(table, other, column));
 }
 
 static struct excerpt quoted(const struct csv_table *table, size_t row, size_t column)

@@ -1,6 +1,9 @@
 /* Tells names of faults from other words among labels. Any word may name a fault, so only likely mistakes are recognised. */
 #include "source_reader.h"
 
+#include "base/unicode.h"
+
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -34,7 +37,7 @@ bool label_is_doubtful(const char *text)
 }
 
 /* One letter is added, missing or wrong, or two neighbours are swapped. */
-bool label_misspells(const char *text, const char *sound)
+static bool differs_in_one_letter(const char *text, const char *sound)
 {
 	if (strlen(sound) < 2 || cell_is_one_of(text, WORDS_NOT_OK)) {
 		return false;
@@ -49,4 +52,13 @@ bool label_misspells(const char *text, const char *sound)
 	const bool swaps = strncasecmp(text, sound + 1, 1) == 0 && strncasecmp(text + 1, sound, 1) == 0;
 	return strcasecmp(text + 1, sound) == 0 || strcasecmp(text, sound + 1) == 0 ||
 		strcasecmp(text + 1, sound + 1) == 0 || (swaps && strcasecmp(text + 2, sound + 2) == 0);
+}
+
+bool label_misspells(const char *text, const char *sound)
+{
+	char *folded_text = unicode_folded(text), *folded_sound = unicode_folded(sound);
+	const bool misspells = differs_in_one_letter(folded_text, folded_sound);
+	free(folded_text);
+	free(folded_sound);
+	return misspells;
 }
