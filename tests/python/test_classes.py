@@ -224,6 +224,22 @@ class Models(Case):
             self.assertEqual((runs.verdict[0], runs.accuracy[0]), ("completed", 1))
             self.assertEqual(numpy.isnan(runs.macro_f1[0]), label != 999)
 
+    def test_the_spelling_of_a_number_does_not_change_its_class(self):
+        for seed in range(40):
+            rng = numpy.random.default_rng(seed)
+            spellings = rng.choice(["{}", "{:,}", "{:.1f}", "{:,.2f}"], 2 + seed % 3, replace=False)
+            values = [8, 250, 4200, -17000, 1250000] + ["unsolvable"] * (seed % 2)
+            cells = rng.integers(len(values), size=(12, 2))
+            cells[::2, 0] = cells[::2, 1]
+
+            def spelled(i):
+                return values[i] if isinstance(values[i], str) else rng.choice(spellings).format(values[i])
+            Path("t.csv").write_text("model,truth\n" + "".join(f'"{spelled(a)}","{spelled(b)}"\n' for a, b in cells))
+            result = synod.run(readings("t.csv", classes=True, sources=["model"], form={"header": 1}),
+                               aggregator="majority", jobs=1)
+            with self.subTest(seed=seed):
+                self.assertAlmostEqual(result.runs.accuracy[0], (cells[:, 0] == cells[:, 1]).mean())
+
     def test_the_figure_shows_mean_shares(self):
         result = run(blobs()[0], {**self.LEARN, "shuffle": True}, replications=3)
         subprocess.run([os.environ["SYNOD"], "plot", result, "--kind", "confusion", "-o", "figures"], check=True)
