@@ -16,7 +16,6 @@ struct want {
 	enum way way;
 	char kind[16]; /* "validator": the cells may be names; "up": or words for up and down */
 	bool optional, any, sorts, rest, dates, unknown, positive, ascending;
-	bool guessed;  /* its column is the first of several that fit */
 	size_t column; /* SIZE_MAX: not found */
 };
 

@@ -1,3 +1,7 @@
+/* Finds the wanted columns in the header of a user's file.
+ *
+ * Identifiers do not count. An exact heading wins, then the only heading that contains a wanted name, and then the only
+ * column of numbers. Otherwise, the file is refused. */
 #include "sim/columns.h"
 
 #include "base/unicode.h"
@@ -10,8 +14,6 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
-
-#define MOMENTS_LEAST 8 /* fewer rows often rise by chance */
 
 bool taking_refuse(struct taking *taking, const char *format, ...)
 {
@@ -179,28 +181,39 @@ bool heading_identifies(const struct heading *heading)
 	return heading_ends_with(heading, WORDS_ROW_NUMBER_END) || heading_has_only(heading, WORDS_IDENTIFIER);
 }
 
-/* May the column hold values of the wanted kind? An only column may have almost any name. */
-static bool may_be_value(const struct want *want, const struct heading *heading, bool only)
+/* Does the heading say that the column is computed from the wanted values, as `cumulative stake` and `delay stddev` do? */
+static bool is_derived(const struct taking *taking, const struct want *want, const struct heading *heading)
 {
-	return !(want->unit != NULL && heading_has_word(heading, WORDS_DERIVED)) &&
-		!(want->unit != NULL && want->dates && heading_has_word(heading, WORDS_SPAN)) &&
-		!(only ? heading_is_row_number(heading) : heading_identifies(heading) || heading_has_word(heading, WORDS_SUM));
+	if (want->unit != NULL &&
+		(heading_has_word(heading, WORDS_DERIVED) || (want->dates && heading_has_word(heading, WORDS_SPAN)))) {
+		return true;
+	}
+	return taking->table->n_columns > 1 && heading_has_word(heading, WORDS_SUM);
 }
 
-/* How well does the heading fit one of the wanted names, the first of which is the best? 0: not at all. A delay in the other
- * direction fits less well. */
+enum name_fit { FIT_NONE, FIT_CONTAINS, FIT_SYNONYM, FIT_NAME };
+
+/* How well does the heading fit the wanted names? 0: not at all. A delay in the other direction fits less well. */
 static size_t fit_name(const struct want *want, const struct heading *heading)
 {
-	size_t best = 0, at = 0, worse = want->way != WAY_UNKNOWN && heading->way + want->way == WAY_ONE + WAY_ROUND;
+	enum name_fit best = FIT_NONE;
+	/* A file may well have several identifiers, and may_be_label finds the rivals of a label. */
+	const bool has_order = want->sorts || strcmp(want->kind, "label") == 0;
+	const bool may_contain = !want->sorts && (want->kind[0] != '\0' || !heading_identifies(heading));
 	char name[32];
-	for (size_t i = 0; next_name(want, &at, name); i++) {
-		enum heading_match match = heading_matches(heading, name);
-		bool contains = match == HEADING_CONTAINS && !want->sorts &&
-			(want->kind[0] != '\0' || (may_be_value(want, heading, false) && heading_converts(heading, want->unit)));
-		size_t found = match == HEADING_EQUALS || contains ? (2 * (size_t)match - worse) * 100 - i : 0;
-		best = found > best ? found : best;
+	for (size_t i = 0, at = 0; next_name(want, &at, name); i++) {
+		const enum heading_match match = heading_matches(heading, name);
+		if (match == HEADING_EQUALS && has_order) {
+			return sizeof(want->names) - i;
+		}
+		if (match == HEADING_EQUALS && best < FIT_SYNONYM) {
+			best = i == 0 ? FIT_NAME : FIT_SYNONYM;
+		} else if (match == HEADING_CONTAINS && may_contain && best == FIT_NONE) {
+			best = FIT_CONTAINS;
+		}
 	}
-	return best;
+	const bool is_reversed = want->way != WAY_UNKNOWN && heading->way + want->way == WAY_ONE + WAY_ROUND;
+	return best == FIT_NONE ? 0 : 2 * (size_t)best - is_reversed;
 }
 
 /* How well does a column fit whose heading has none of the wanted names? 0: not at all. */
@@ -212,19 +225,23 @@ static size_t fit_other(const struct taking *taking, const struct want *want, si
 	if (want->sorts) { /* the first column that numbers the validators, under whatever name */
 		return heading_has_only(heading, WORDS_VALIDATOR) ? n - i : 0;
 	}
-	if (want->kind[0] != '\0') { /* the next column, or the last if `...` takes the others */
-		return (heading_is_row_number(heading) ? 0 : n) + (taking->wants[0].rest ? i + 1 : n - i);
+	if (want->kind[0] != '\0' && !taking->wants[0].rest) { /* the ends of a link come first */
+		return (heading_is_row_number(heading) ? 0 : n) + n - i;
 	}
-	const bool stated = want->unit != NULL && heading->unit != NULL;
-	const bool dates = want->dates && column_has_dates(table, i);
+	if (want->kind[0] != '\0') { /* without a header, a label comes last, and otherwise any column may be meant */
+		const bool has_header = table->types != NULL && table->types->header_line > 0;
+		return heading_is_row_number(heading) ? 0 : 1 + (has_header && !taking->request->is_stored ? 0 : i);
+	}
 	/* An optional column must have a unit that says so, or be the only other column. */
-	const bool only = n == taking->n_values && !heading_has_word(heading, WORDS_OF_LINK) &&
-		!heading_identifies(heading);
-	if (!(column_is_numeric(table, i) || dates) || !heading_converts(heading, want->unit) ||
-		(want->optional && !stated && !only) || !may_be_value(want, heading, n == 1 || (want->optional && !stated))) {
+	const bool is_only = n == taking->n_values && !heading_has_word(heading, WORDS_OF_LINK);
+	if (want->optional && !is_only && (want->unit == NULL || heading->unit == NULL)) {
 		return 0;
 	}
-	return stated ? 3 : 1 + (size_t)dates;
+	/* A column with a wrong cell counts too, since a typing error would otherwise select its neighbour. */
+	const bool has_values = column_is_numeric(table, i) || column_has_numbers(table, i) ||
+		column_is_ambiguous(table, i) || (want->dates && column_has_dates(table, i));
+	const bool identifies = n == 1 ? heading_is_row_number(heading) : heading_identifies(heading);
+	return has_values && !identifies && heading_converts(heading, want->unit);
 }
 
 /* Lists the columns with this mark for a message: "`a`, `b`". */
@@ -276,24 +293,6 @@ static bool is_electrical(const struct taking *taking, const struct want *want, 
 	return may_be && i < taking->table->n_columns;
 }
 
-/* Was a column taken for durations because of its unit, although it may have points in time? These rise from row to row, or
- * fall, but for a few rows where another log begins. */
-static bool may_be_moments(const struct taking *taking, const struct want *want)
-{
-	const struct csv_table *table = taking->table;
-	size_t rises = 0, falls = 0;
-	if (want->column == SIZE_MAX || want->optional || want->dates || want->unit == NULL ||
-		want->unit->dimension != UNIT_TIME || table->n_rows < 2) {
-		return false;
-	}
-	for (size_t i = 1; i < table->n_rows; i++) {
-		const double *cell = &table->cells[i * table->n_columns + want->column];
-		rises += cell[0] > *(cell - table->n_columns);
-		falls += cell[0] < *(cell - table->n_columns);
-	}
-	return 4 * falls <= rises || 4 * rises <= falls || heading_has_word(&taking->headings[want->column], "timestamp");
-}
-
 /* Has the column one of the names of a label, or one such as `true_label`? It could then be meant as well as the best one, and would otherwise
  * become a feature that gives the label away. Beside `x`, a column `y` is a coordinate. */
 static bool may_be_label(const struct taking *taking, const struct want *want, size_t column)
@@ -308,45 +307,46 @@ static bool may_be_label(const struct taking *taking, const struct want *want, s
 	return named && !(heading_matches(heading, "y") == HEADING_EQUALS && column_called(taking->table, "x") != SIZE_MAX);
 }
 
-/* Finds the best column, by its name or, with `other`, by what else it says. False if several have the name. Of several
- * others the first is taken, unless it may have points in time where durations are wanted. */
+/* Would it be a guess to take the column, even if no other one fits? */
+static bool is_doubtful(const struct taking *taking, const struct want *want, size_t column)
+{
+	const struct heading *heading = &taking->headings[column];
+	return !want->sorts && want->kind[0] == '\0' && fit_name(want, heading) <= 2 * (size_t)FIT_CONTAINS &&
+		(is_derived(taking, want, heading) || !heading_converts(heading, want->unit));
+}
+
+/* Finds the best column, by its name or, with `other`, by what else it says. False if several fit equally well. */
 static bool find_best(struct taking *taking, struct want *want, bool other)
 {
-	size_t best = 0, n_best = 0, n_fit = 0, n = taking->table->n_columns;
-	bool *fits = arena_array(&taking->scratch, bool, n + 1);
+	const size_t n = taking->table->n_columns;
+	const bool skips_doubts = want->optional || taking->request->is_stored;
+	size_t *fits = arena_array(&taking->scratch, size_t, n + 1), best = 0;
 	for (size_t i = 0; i < n; i++) {
-		bool free = !taking->used[i] && !is_electrical(taking, want, i);
-		size_t found = !free ? 0 : other ? fit_other(taking, want, i) : fit_name(want, &taking->headings[i]);
-		if (found > best) {
-			memset(fits, 0, n);
-			best = found;
-			n_best = 0;
+		if (taking->used[i] || is_electrical(taking, want, i) || (skips_doubts && is_doubtful(taking, want, i))) {
+			continue;
+		}
+		fits[i] = other ? fit_other(taking, want, i) : fit_name(want, &taking->headings[i]);
+		if (fits[i] > best) {
+			best = fits[i];
 			want->column = i;
 		}
-		fits[i] = found > 0 && found == best;
-		n_best += fits[i];
 	}
-	const bool moments = other && (n_best == 1 || taking->table->n_rows >= MOMENTS_LEAST) &&
-		may_be_moments(taking, want);
-	for (size_t i = 0; i < n && (moments || !other); i++) {
-		fits[i] = fits[i] ||
-			(!taking->used[i] && (moments ? fit_other(taking, want, i) > 0 : may_be_label(taking, want, i)));
-		n_fit += fits[i];
+	bool *rivals = arena_array(&taking->scratch, bool, n + 1);
+	size_t n_rivals = 0;
+	for (size_t i = 0; i < n && best > 0; i++) {
+		rivals[i] = fits[i] == best || (!taking->used[i] && may_be_label(taking, want, i));
+		n_rivals += rivals[i];
 	}
-	if (n_best > 1 || n_fit > 1) {
+	if (n_rivals > 1 && !taking->request->is_stored) {
 		char names[160];
 		const char *key = key_of(taking, want);
-		list_columns(taking, fits, true, names);
-		if (other && !moments) {
-			text_add_note(taking->note, "the first of the columns %s is used as the %s", names, want->name);
-			if (key != NULL) {
-				text_add_note(taking->note, "set `%s` to choose another", key);
-			}
-			want->guessed = true;
-			return true;
-		}
+		list_columns(taking, rivals, true, names);
 		return taking_refuse(taking, "has several columns for the %s, %s: %s%s%s", want->name, names,
 			key == NULL ? "rename all but one" : "select one with `", key == NULL ? "" : key, key == NULL ? "" : "`");
+	}
+	if (best > 0 && is_doubtful(taking, want, want->column)) { /* a column that fits less well is no better */
+		want->column = SIZE_MAX;
+		want->any = false;
 	}
 	return true;
 }
@@ -397,8 +397,11 @@ static bool find_want(struct taking *taking, struct want *want, bool other)
 	if (alone || (other && !want->any && !want->sorts)) {
 		return true;
 	}
-	if (!find_best(taking, want, other) || want->column == SIZE_MAX) {
-		return want->column == SIZE_MAX;
+	if (!find_best(taking, want, other)) {
+		return false;
+	}
+	if (want->column == SIZE_MAX) {
+		return true;
 	}
 	struct heading *heading = &taking->headings[want->column];
 	const char *name = table->column_names[want->column];
@@ -417,7 +420,7 @@ static bool find_want(struct taking *taking, struct want *want, bool other)
 	} else if (other && want->optional && want->unit != NULL && heading->unit == NULL) {
 		text_add_note(taking->note, "column `%s` is read as the %s in %s: remove it if it is something else",
 			excerpt(name).text, want->name, want->unit->name);
-	} else if (!exact && !want->guessed && table->n_columns > taking->n_values) {
+	} else if (!exact && table->n_columns > taking->n_values) {
 		text_add_note(taking->note, "using column `%s` (%zu rows)", excerpt(name).text, table->n_rows);
 	}
 	/* Settings of validators, such as the time of a signature, have no usual unit. */

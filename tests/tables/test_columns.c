@@ -1,10 +1,14 @@
 /* Columns that plugins take from files, by heading and unit. */
 #include "tables/csv.h"
 #include "sim/columns.h"
+#include "sim/random.h"
 #include "tables/take_columns.h"
+
+#include "base/text_wrap.h"
 
 #include "test.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -66,15 +70,17 @@ static const struct {
 	{DELAYS, NULL, "two-way latency\n50\n", "delay 25", "is read as a round-trip time"},
 	{DELAYS, NULL, "jitter_ms\n50\n", NULL, "has no column `delay`"},
 	{DELAYS, NULL, "relative latency\n50\n", NULL, "are `relative latency`: select one with `column`"},
-	{DELAYS, NULL, "latency limit (ms),mean latency (ms)\n50,3\n", "delay 3", "using column `mean latency (ms)`"},
+	{DELAYS, NULL, "latency limit (ms),mean latency (ms)\n50,3\n", NULL, "select one with `column`"},
 	{TIMES, NULL, "processing time (s)\n5\n", NULL, "has no column `time`"},
-	{TIMES, NULL, "cpu_time_s,arrival_time_s\n5,1\n", "time 1", "using column `arrival_time_s`"},
-	{DELAYS, NULL, "delay_change_ms,x\n50,3\n", "delay 3", "using column `x`"},
+	{TIMES, NULL, "cpu_time_s,arrival_time_s\n5,1\n", NULL, "select one with `column`"},
+	{DELAYS, NULL, "delay_change_ms,x\n50,3\n", NULL, "select one with `column`"},
 	{DELAYS, NULL, "latency_ms,count\n50,3\n60,1\n", NULL, "which may say how often each delay occurs"},
 	{DELAYS, NULL, "of,delay\np50,50\np99.9,90\n", NULL, "a column `of`, which may say how often each delay occurs"},
 	{POWER, NULL, "name;tokens\na;1.500\nb;900\n", NULL, "`1.500` is ambiguous: write 1500 or 1.5000"},
-	{POWER, NULL, "a,b\n1,2\n", "power 1",
-		"the first of the columns `a`, `b` is used as the power; set `column` to choose"},
+	{POWER, NULL, "a,b\n1,2\n", NULL, "has several columns for the power, `a`, `b`: select one with `column`"},
+	{POWER, NULL, "name,tokens,cumulative stake\na,7,7\nb,2,9\n", NULL, "select one with `column`"},
+	{POWER, NULL, "name,fee,tokens\na,5,70\nb,6,1O\n", NULL, "`fee`, `tokens`: select one"},
+	{TIMES, NULL, "id;Zeit\n1;24.12.2026 23:59:59\n2;25.12.2026 00:00:00\n", "time 0 1", "using column `Zeit`"},
 	{POWER, NULL, "power\n70%\n30 %\n", "power 70 30", NULL},
 	{POWER, NULL, "power\n70%\n0.3\n", NULL, "`0.3` does not have the unit of the column"},
 	{DELAYS, NULL, "latency_ms,number of pings\n50,3\n60,1\n", NULL, "how often each delay occurs"},
@@ -90,13 +96,13 @@ static const struct {
 	{TIMES, NULL, "date\n13/01/2020\n14/01/2020\nsoon\n", NULL, "no time in a usual form"},
 	{TIMES, NULL, "date\n13/01/2020\n14/01/2020\n01/15/2020\n", NULL, "earlier rows have another form"},
 	{TIMES, NULL, "time_min\n5\n", NULL, "does `min` mean minutes or minimum?"},
-	/* The only column that can be meant, never an identifier, a counter, a weight or a total. */
+	/* The only column that can be meant, which is never an identifier. */
 	{TIMES, NULL, "id,time_s\n1,0.5\n", "time 0.5", NULL},
-	{DELAYS, NULL, "seq,ttl,ms\n1,64,9\n", "delay 9", "using column `ms` (1 rows)"},
-	{DELAYS, NULL, "packet_id,weight,x\n1,2,9\n", "delay 9", "using column `x` (1 rows)"},
+	{DELAYS, NULL, "seq,ttl,ms\n1,64,9\n", NULL, "`ttl`, `ms`: select one"},
+	{DELAYS, NULL, "packet_id,weight,x\n1,2,9\n", NULL, "delay, `weight`, `x`: select one"},
 	{DELAYS, NULL, "order number,x\n1042,9\n", "delay 9", "using column `x` (1 rows)"},
-	{DELAYS, NULL, "id,count,total_ms\n1,2,9\n", NULL, "has no column `delay` (ms)"},
-	{DELAYS, NULL, "id,p,q\n9,1,2\n", "delay 1", "the first of the columns `p`, `q` is used"},
+	{DELAYS, NULL, "id,count,total_ms\n1,2,9\n", NULL, "select one with `column`"},
+	{DELAYS, NULL, "id,p,q\n9,1,2\n", NULL, "delay, `p`, `q`: select one"},
 	{DELAYS, "b", "a,b\n1,2\n", "delay 2", NULL},
 	{DELAYS, "B_MS", "a,b ms\n1,2\n", "delay 2", NULL},
 	{DELAYS, "x1", "x1,0\n20,1\n30,2\n", "delay 20 30", NULL},
@@ -139,7 +145,7 @@ static const struct {
 		"the delay, `elapsed_s`, `value`: select one with `column`"},
 	{DELAYS, NULL, "s,value\n1,9\n2,8\n3,9\n1,7\n2,9\n3,8\n", NULL, "the delay, `s`, `value`: select one"},
 	{DELAYS, NULL, "timestamp_ms,value\n3,9\n2,8\n4,9\n", NULL, "the delay, `timestamp_ms`, `value`: select one"},
-	{DELAYS, NULL, "icmp_seq,ttl,time_ms\n1,64,10\n2,64,12\n3,64,11\n", "delay 10 12 11", "using column `time_ms`"},
+	{DELAYS, NULL, "icmp_seq,ttl,time_ms\n1,64,10\n2,64,12\n3,64,11\n", NULL, "select one with `column`"},
 	{DELAYS, NULL, "seq,time_ms\n1,10\n2,12\n", "delay 10 12", "using column `time_ms`"},
 	{DELAYS, NULL, "epoch_us\n1700000000500000\n1700000000100000\n1700000000900000\n", NULL,
 		"has points in time under `epoch_us`, but a duration is needed: add a column `delay (ms)`"},
@@ -162,7 +168,7 @@ static const struct {
 	/* The label may be anywhere. */
 	{LABELS, NULL, "label,x1,rooms\n0,1,2\n", "x1,rooms,label 1,2,0", NULL},
 	{LABELS, NULL, "row_id,smoker_no,y\n8,1,2\n", "smoker_no,label 1,2", "column `row_id` is ignored"},
-	{LABELS, NULL, "x1,x2,rooms\n0,1,2\n", "x1,x2,label 0,1,2", "the labels are read from column `rooms`"},
+	{LABELS, NULL, "x1,x2,rooms\n0,1,2\n", NULL, "select one with `column`"},
 	{LABELS, NULL, "a,label,class\n1,0,1\n", NULL, "has several columns for the label, `label`, `class`"},
 	{LABELS, NULL, "a,y,true_label\n1,0,1\n", NULL, "has several columns for the label, `y`, `true_label`"},
 	{LABELS, "class", "a,label,class\n1,0,2\n", "a,label,label 1,0,2", NULL},
@@ -221,7 +227,7 @@ static const struct {
 	{LABELS, NULL, "x,class\n\"1,500\",0\n", NULL, "column `x`: `1,500` is not a number: write it like"},
 	{TIMES, NULL, "timestamp\n1700000000000\n1700000000250\n", "time 0 0.25", "since the earliest one"},
 	{TIMES, NULL, "date\n2024-02-29T23:59:59Z\n2024-03-01 02:00:00.5+02:00\n", "time 0 1.5", "since the earliest one"},
-	{TIMES, NULL, "x;Zeit\n1;24.12.2026 23:59:59\n1;25.12.2026 00:00:00\n", "time 0 1", "using column `Zeit`"},
+	{TIMES, NULL, "x;Zeit\n1;24.12.2026 23:59:59\n1;25.12.2026 00:00:00\n", NULL, "select one with `column`"},
 	{TIMES, NULL, "Zeit;x\n24.12.2026 23:59:59;a\n25.12.2026 00:00:00,5;a\n", "time 0 1.5", "since the earliest one"},
 	{TIMES, NULL, "day,time\n2026-12-24,10:00:00\n2026-12-25,10:01:00\n", NULL,
 		"times under `time` and dates under `day`"},
@@ -389,6 +395,61 @@ TEST(test_taken_columns)
 		arena_finish(&arena);
 	}
 	assert_int_equal(n_wrong, 0);
+}
+
+/* Takes the stakes out of a file with one row. NaN: it is refused, with the advice to set `column`. */
+static double stake_in(const char *header, const char *row, bool is_stored)
+{
+	char text[400], note[TEXT_NOTES_BYTES], error[256];
+	snprintf(text, sizeof(text), "%s\n%s\n", header, row);
+	struct arena arena = {0};
+	const struct columns_request request = {POWER, .key = "column", .is_stored = is_stored};
+	const struct csv_table *table = columns_take(&arena, read_file(&arena, text, POWER, note), &request, note, error);
+	assert_true(table != NULL || strstr(error, "`column`") != NULL);
+	const double stake = table == NULL ? NAN : table->cells[0];
+	arena_finish(&arena);
+	return stake;
+}
+
+/* Draws headers from headings whose rank the test knows. The best rank wins if a single column has it. */
+TEST(drawn_headers_follow_the_rule_for_choosing_a_column)
+{
+	enum { IDENTIFIER, NUMERIC, CONTAINS, SYNONYM, EXACT };
+	static const struct {
+		const char *text;
+		int rank;
+	} headings[] = {{"stake_id", IDENTIFIER}, {"seed", IDENTIFIER}, {"epoch", IDENTIFIER}, {"region", IDENTIFIER},
+		{"latitude", NUMERIC}, {"fee", NUMERIC}, {"total", NUMERIC}, {"tokens", NUMERIC}, {"uptime (%)", NUMERIC},
+		{"Total Stake", CONTAINS}, {"stakeWeight", CONTAINS}, {"sum_of_power", CONTAINS}, {"active stake", CONTAINS},
+		{"Stake", SYNONYM}, {"hash_rate", SYNONYM}, {"POWER", EXACT}};
+	const size_t n = sizeof(headings) / sizeof(headings[0]);
+	for (uint64_t seed = 0; seed < 500; seed++) {
+		struct random_stream stream = random_stream_make(seed, RANDOM_ARRIVALS, 0);
+		char header[300] = "name", row[100] = "ada";
+		int best = IDENTIFIER;
+		double wanted = NAN;
+		for (size_t k = 0, first = random_below(&stream, n); k < n; k++) {
+			const size_t i = (first + 5 * k) % n;
+			if (random_below(&stream, 5) > 0) {
+				continue;
+			}
+			text_append(header, sizeof(header), ",%s", headings[i].text);
+			text_append(row, sizeof(row), ",%zu", 10 + i);
+			if (headings[i].rank >= best) {
+				wanted = headings[i].rank > best ? (double)(10 + i) : NAN;
+				best = headings[i].rank;
+			}
+		}
+		/* Next to a hash rate, `power` is electrical. */
+		if (best == IDENTIFIER || (strstr(header, "hash") != NULL && strcasestr(header, "power") != NULL)) {
+			continue;
+		}
+		const double stake = stake_in(header, row, false);
+		if (isnan(wanted) ? !isnan(stake) : stake != wanted) {
+			fail_msg("%s with %s gives %g instead of %g", header, row, stake, wanted);
+		}
+		assert_false(isnan(stake_in(header, row, true)));
+	}
 }
 
 /* A header is found by the names that a plugin wants. */

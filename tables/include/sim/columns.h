@@ -8,7 +8,7 @@
  *
  *     "length (cm)|width (cm)|height (cm)|weight (kg)"
  *
- *     stake/weight/any       names of one column, the best first; `any`: or else the first other column of numbers
+ *     stake/weight/any       the name of one column, and its synonyms; `any`: or else the only column of numbers
  *     time (s)               the unit, into which numbers are converted; a `share` may be in percent
  *     time (s, date)         also dates and times since 1970, which are counted from the earliest
  *     time (s, ascending)    the rows are sorted by this column, which is the first

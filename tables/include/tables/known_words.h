@@ -14,13 +14,13 @@
 	WORDS_ROW_NUMBER \
 	"|number|num|name|validator|node|replica|peer|miner|server|host|participant|process|party|member|machine|" \
 	"staker|validatorid|nodeid|peerid"
-/* Columns that consist of these words are never taken for values, and neither are those with a word of the second list, unless
- * their heading is exactly the wanted name. `synod eval` also leaves out those of the third list. */
+/* Columns that consist of these words are never taken for values, unless their heading is exactly the wanted name. A
+ * column with a word of the second list is taken only if the user names it. `synod eval` also leaves out those of the third list. */
 #define WORDS_IDENTIFIER \
 	WORDS_VALIDATOR \
 	"|key|region|run|seed|sample|client|worker|agent|user|sensor|station|device|oracle|trial|step|round|epoch|iteration|" \
 	"parcel|package|shipment|item|object|article|product|sku|barcode|customer|order|job|task|subject|patient"
-#define WORDS_SUM "n|num|count|counter|total|sum|cumulative|weight"
+#define WORDS_SUM "n|num|count|counter|cumulative"
 #define WORDS_NO_VALUE "n|count|total|rank|date|year|timestamp"
 /* Numbers that are computed from values with a unit, and are none themselves. */
 #define WORDS_DERIVED \

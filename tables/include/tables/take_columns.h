@@ -46,6 +46,8 @@ struct columns_request {
 	const char *owner;    /* the heading of a column that becomes the `row_names`, if the file has it; NULL: none */
 	enum label_reading labels;
 	bool *is_missing; /* becomes true if the error is that a wanted column is missing; may be NULL */
+	/* The runs with this file exist already, and must still merge. One of several fitting columns is then taken. */
+	bool is_stored;
 };
 
 /* Returns a table with the wanted columns alone, or `table` itself if it is one. An optional column that is missing is left
