@@ -29,6 +29,10 @@ struct interval stats_t_around(double mean, const double *values, size_t n, doub
  * observations. */
 struct interval stats_share_around(double mean, const double *values, size_t n, double level);
 
+/* P(Binomial(n, p) <= k). GSL's continued fraction does not converge within one standard deviation of the mean if n is in
+ * the millions. The normal approximation, whose error is about 1 / sqrt(n), takes its place there. */
+double stats_binomial_cdf(size_t k, size_t n, double p);
+
 /* The p-quantile of n ascending values, p in (0, 1), with an interval between two of the values, for any distribution. An
  * end is NaN if there are too few values; the median needs 6. Source: Conover, Practical nonparametric statistics, 1999,
  * 3.2. */

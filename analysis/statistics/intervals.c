@@ -67,13 +67,23 @@ struct interval stats_share_around(double mean, const double *values, size_t n, 
 	return interval;
 }
 
+double stats_binomial_cdf(size_t k, size_t n, double p)
+{
+	const double exact = gsl_cdf_binomial_P((unsigned)k, p, (unsigned)n);
+	if (!isnan(exact)) {
+		return exact;
+	}
+	const double mean = (double)n * p;
+	return gsl_cdf_ugaussian_P(((double)k + .5 - mean) / sqrt(mean * (1 - p)));
+}
+
 /* The least k with P(Binomial(n, p) <= k) >= share. */
 static size_t binomial_quantile(double share, size_t n, double p)
 {
 	size_t low = 0, high = n;
 	while (low < high) {
 		size_t middle = low + (high - low) / 2;
-		if (gsl_cdf_binomial_P((unsigned)middle, p, (unsigned)n) >= share) {
+		if (stats_binomial_cdf(middle, n, p) >= share) {
 			high = middle;
 		} else {
 			low = middle + 1;

@@ -27,11 +27,11 @@ struct interval share_wilson(struct tally tally, double level)
 }
 
 /* The p for which k or more of n have the probability `tail`. GSL's inverse fails from some hundreds of n on. */
-static double chance_of_one(double tail, double k, double n)
+static double chance_of_one(double tail, size_t k, size_t n)
 {
 	double low = 0, high = 1, middle = .5;
 	for (int i = 0; i < 1100 && low < middle && middle < high; i++) {
-		if (gsl_cdf_beta_P(middle, k, n - k + 1) < tail) {
+		if (1 - stats_binomial_cdf(k - 1, n, middle) < tail) {
 			low = middle;
 		} else {
 			high = middle;
@@ -43,7 +43,8 @@ static double chance_of_one(double tail, double k, double n)
 
 struct interval share_clopper_pearson(struct tally tally, double level)
 {
-	double k = (double)tally.k, n = (double)tally.n, tail = (1 - level) / 2;
+	const size_t k = tally.k, n = tally.n;
+	const double tail = (1 - level) / 2;
 	return (struct interval){tally.n, share_of(tally), tally.k == 0 ? 0 : chance_of_one(tail, k, n),
 		tally.k == tally.n ? 1 : 1 - chance_of_one(tail, n - k, n)};
 }
@@ -89,7 +90,7 @@ struct interval share_paired_difference(struct yes_pairs pairs, double level)
 double share_mcnemar_p(size_t a_alone, size_t b_alone)
 {
 	size_t fewer = a_alone < b_alone ? a_alone : b_alone;
-	return fmin(1, 2 * gsl_cdf_binomial_P((unsigned)fewer, .5, (unsigned)(a_alone + b_alone)));
+	return fmin(1, 2 * stats_binomial_cdf(fewer, a_alone + b_alone, .5));
 }
 
 double share_fisher_p(struct tally a, struct tally b)

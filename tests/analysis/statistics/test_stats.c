@@ -4,6 +4,7 @@
 #include "statistics/sobol_indices.h"
 
 #include <math.h>
+#include <stdlib.h>
 
 TEST(test_t_interval)
 {
@@ -75,6 +76,25 @@ TEST(test_quantile_interval)
 	interval = stats_quantile_interval(values, 5, .5, .95);
 	assert_true(isnan(interval.low) && isnan(interval.high));
 	assert_interval(0, stats_quantile_interval(values, 6, .5, .95), 1, 6);
+}
+
+/* GSL's binomial function has no value near the centre of such distributions. The expected values are SciPy's. */
+TEST(binomial_probabilities_of_millions)
+{
+	enum { N = 3000000 };
+	double *values = malloc(N * sizeof(*values));
+	assert_non_null(values);
+	for (size_t i = 0; i < N; i++) {
+		values[i] = (double)(i + 1);
+	}
+	/* binom.ppf([.025, .975], 3e6, .5) + [0, 1] */
+	assert_interval(0, stats_quantile_interval(values, N, .5, .95), 1498303, 1501698);
+	free(values);
+	/* 2 * binom.cdf(9999500, 2e7, .5) */
+	assert_near(share_mcnemar_p(9999500, 10000500), 0.823237286, 1e-6);
+	/* beta.ppf([.45, .55], [1e7, 1e7 + 1], [1e7 + 1, 1e7]) */
+	assert_interval(
+		1e-9, share_clopper_pearson((struct tally){10000000, 20000000}, .1), 0.499985925634, 0.500014074366);
 }
 
 TEST(test_box)
