@@ -15,6 +15,7 @@
 struct frame_items {
 	uint32_t n;       /* the most of a schedule */
 	uint32_t n_late;  /* of a schedule whose faults begin late; 0: there are no such schedules */
+	bool overlap;     /* most schedules replace an automatic window, so that the instances of their items overlap */
 	sim_time each_ns; /* the time of an item in a run without faults */
 };
 
@@ -35,7 +36,6 @@ struct frame {
 	struct drawing drawing; /* without its stream, parts, validators and span */
 	struct shape shape;     /* of external programs, with the messages that they have sent */
 	bool small_changes;     /* liars can change single fields, since the protocol describes its messages */
-	bool varies_window;     /* the protocol has an automatic window, and the scenario does not set it */
 	bool beyond;            /* schedules exceed what the protocol tolerates */
 	bool heals;             /* a correct protocol accepts every item once all faults have ended */
 	bool outlasts;          /* it also does so while tolerated validators stay faulty */
