@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The law of free networks: the automatic windows of Raft and PBFT cost no time if nothing else does.
+"""The law of free networks: Raft's automatic window costs no time if nothing else does, and PBFT's one instance.
 
 A setting has no costs, losses or faults. It has 4 to 40 validators, and constant, random or regional delays of 5 to
 200 ms. Its load consists of predictions, of up to 20,000 requests a second, or of up to 1,000 waiting clients. High
@@ -7,6 +7,7 @@ loads get at most seven validators, since wide windows need much memory. Each la
 
 1. In at least 98 % of the settings, neither protocol is over 5 % slower than with a wide window. With constant delays,
    both are also within 5 % of their papers' counts of message delays. Raft may need one more to announce a commit.
+   In both comparisons, PBFT may also wait for the three delays of the previous instance.
 2. No run is called overloaded, unless its batches are full.
 3. No note blames `batch_delay`, whose timer the automatic window shares.
 
@@ -18,10 +19,11 @@ import sys
 
 from studies import Study, draw_between
 
-WIDE = {"raft": {"window": 100_000}, "pbft": {"watermark_window": 100_000}}
+WIDE = {"raft": {"window": 100_000}, "pbft": {"window": 100_000, "watermark_window": 100_000}}
+SLOWDOWN = {"raft": 1, "pbft": 7 / 4}
 # A request, the protocol's phases and the reply. A validator needs no reply, but Raft's followers must learn of the
 # commit, which may first wait for the next append.
-DELAYS = {"requests": {"raft": (4, 4), "pbft": (5, 5)}, "dimweight": {"raft": (3, 5), "pbft": (4, 4)}}
+DELAYS = {"requests": {"raft": (4, 4), "pbft": (5, 8)}, "dimweight": {"raft": (3, 5), "pbft": (4, 7)}}
 BATCH = 400
 
 
@@ -69,7 +71,7 @@ def judge(scenario, delay_s, protocol):
     latency_s = mean_latency(rows)
     ratio = latency_s / mean_latency(Study(scenario | {"protocol": {"kind": protocol, **WIDE[protocol]}}).table())
     slow, false = [], []
-    if ratio > 1.05:
+    if ratio > 1.05 * SLOWDOWN[protocol]:
         slow.append(f"takes {ratio:.3f} times as long as with a wide window")
     least, most = DELAYS[scenario["workload"]["kind"]][protocol]
     if delay_s and not .95 * least <= latency_s / delay_s <= 1.05 * most:

@@ -87,12 +87,13 @@ TEST(a_small_lead_that_reverses_is_a_finding)
 {
 	write_file("s.yaml",
 		"validators: 10\nreplications: 10\nstop: {items: 50}\nworkload: {kind: dimweight, quorum: n}\n"
-		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\nsweep: {protocol: [raft, pbft]}\n");
+		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\n"
+		"protocol: {kind: raft, window: 200}\nsweep: {protocol.kind: [raft, pbft]}\n");
 	expect(EFFECT "--strict >said", 1, NULL);
 	expect("cat said", 0,
 		"With TCP (--set network.transport=tcp):\n  reversed: `latency_mean_s` is lower for raft than for pbft");
 	expect("cat said", 0,
-		"No conclusion fails when the study is repeated with the CPU costs of servers, distant regions and more load.");
+		"No conclusion fails when the study is repeated with the CPU costs of servers and distant regions.");
 	expect(EFFECT "--kpi latency_mean_s,latency_p50_s | grep -A2 '^With TCP' | grep -c reversed", 0, "2");
 }
 
