@@ -225,12 +225,8 @@ static size_t fit_other(const struct taking *taking, const struct want *want, si
 	if (want->sorts) { /* the first column that numbers the validators, under whatever name */
 		return heading_has_only(heading, WORDS_VALIDATOR) ? n - i : 0;
 	}
-	if (want->kind[0] != '\0' && !taking->wants[0].rest) { /* the ends of a link come first */
-		return (heading_is_row_number(heading) ? 0 : n) + n - i;
-	}
-	if (want->kind[0] != '\0') { /* without a header, a label comes last, and otherwise any column may be meant */
-		const bool has_header = table->types != NULL && table->types->header_line > 0;
-		return heading_is_row_number(heading) ? 0 : 1 + (has_header && !taking->request->is_stored ? 0 : i);
+	if (want->kind[0] != '\0') { /* the next column, or the last if `...` takes the others */
+		return (heading_is_row_number(heading) ? 0 : n) + (taking->wants[0].rest ? i + 1 : n - i);
 	}
 	/* An optional column must have a unit that says so, or be the only other column. */
 	const bool is_only = n == taking->n_values && !heading_has_word(heading, WORDS_OF_LINK);

@@ -168,7 +168,7 @@ static const struct {
 	/* The label may be anywhere. */
 	{LABELS, NULL, "label,x1,rooms\n0,1,2\n", "x1,rooms,label 1,2,0", NULL},
 	{LABELS, NULL, "row_id,smoker_no,y\n8,1,2\n", "smoker_no,label 1,2", "column `row_id` is ignored"},
-	{LABELS, NULL, "x1,x2,rooms\n0,1,2\n", NULL, "select one with `column`"},
+	{LABELS, NULL, "x1,x2,rooms\n0,1,2\n", "x1,x2,label 0,1,2", "the labels are read from column `rooms`"},
 	{LABELS, NULL, "a,label,class\n1,0,1\n", NULL, "has several columns for the label, `label`, `class`"},
 	{LABELS, NULL, "a,y,true_label\n1,0,1\n", NULL, "has several columns for the label, `y`, `true_label`"},
 	{LABELS, "class", "a,label,class\n1,0,2\n", "a,label,label 1,0,2", NULL},

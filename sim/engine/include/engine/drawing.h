@@ -68,7 +68,7 @@ struct drawing {
 	bool has_leader, has_clients;
 	bool is_leaderless; /* all validators act alike, on the first messages that they get */
 	bool has_leases;    /* clocks may drift only a little, and no validator may begin an election early */
-	bool has_slots;     /* the protocol acts at fixed times of the clock */
+	bool has_slots;     /* the protocol acts at fixed times of the clock, or changes its leader at each height */
 	bool counts_views;  /* views go on from one instance to the next */
 	/* With `membership`: the fewest members that a step may name; UINT32_MAX: reviews choose them. 0: without the key. */
 	uint32_t n_members_min;
