@@ -59,6 +59,16 @@ static bool has_taken_part(const struct lab *lab, uint32_t validator)
 	return false;
 }
 
+/* Without a common log, one divergence does not cause the next. A validator that has missed an item's deadline is then down or
+ * cut off, and leaving out only the items on which the others agree would inflate the KPI. */
+static bool is_awaited(const struct lab *lab, const struct lab_item *item)
+{
+	if (lab->protocol->ordered) {
+		return !item->diverged;
+	}
+	return sim_time_add(item->arrived, lab->common->deadline_ns) >= lab->world.now;
+}
+
 const bool *divergence_open_items(const struct lab *lab, struct arena *scratch)
 {
 	bool *is_open = arena_array(scratch, bool, lab->items->n + 1);
@@ -67,22 +77,24 @@ const bool *divergence_open_items(const struct lab *lab, struct arena *scratch)
 			continue;
 		}
 		for (uint64_t item = 0; item < lab->items->n; item++) {
-			is_open[item] |= !item_of(lab, item)->diverged && !has_decided(lab, i, item);
+			is_open[item] |= !has_decided(lab, i, item) && is_awaited(lab, item_of(lab, item));
 		}
 	}
 	return is_open;
 }
 
-static uint64_t n_counted_items(const struct lab *lab)
+static double divergence_of_items(const struct lab *lab)
 {
 	struct arena scratch = {0};
 	const bool *is_open = divergence_open_items(lab, &scratch);
-	uint64_t n = 0;
+	double n = 0, n_diverged = 0;
 	for (uint64_t item = 0; item < lab->items->n; item++) {
 		n += item_of(lab, item)->closed_somewhere && !is_open[item];
+		n_diverged += item_of(lab, item)->diverged && !is_open[item];
 	}
 	arena_finish(&scratch);
-	return n;
+	/* A known divergence must not be reported as 0. */
+	return n_diverged == 0 && lab->watch->positions.n_diverged > 0 ? real_nan() : ratio(n_diverged, n);
 }
 
 /* --- Logs. Their steps are instances, or single transactions where the protocol promises no order. --- */
@@ -140,16 +152,19 @@ static double divergence(const struct measured *run)
 {
 	const struct lab *lab = run->lab;
 	const struct positions *positions = &lab->watch->positions;
-	const uint64_t n = lab->app->has_clients ? positions->n - n_open_positions(lab) : n_counted_items(lab);
-	return ratio((double)positions->n_diverged, (double)n);
+	if (!lab->app->has_clients) {
+		return divergence_of_items(lab);
+	}
+	return ratio((double)positions->n_diverged, (double)(positions->n - n_open_positions(lab)));
 }
 
 static const struct kpi kpis[] = {
 	{KPI(SHARE, "divergence", "diverging items", divergence), .share_of = "items",
 		.shown = {.heading = "diverged", .decimals = 4, .not_zero = true, .not_exchanged = true},
-		.help = "fraction of items on which honest replicas disagree, because two of them reached different "
-				"decisions. With the `requests` workload, it is the fraction of log positions. An item counts once it "
-				"has diverged, or once every replica that took part in a divergence has decided it"},
+		.help =
+			"fraction of items on which honest replicas disagree, because two of them reached different "
+			"decisions. With the `requests` workload, it is the fraction of log positions. An item counts once it "
+			"has diverged, or once every replica that took part in a divergence has decided it. Without a common log, it counts once these replicas have decided it or its deadline has passed"},
 	{0},
 };
 
