@@ -267,7 +267,7 @@ TEST(a_validator_in_both_groups_hears_the_first_twin)
 {
 	write_pbft("attacks: [{kind: twins, nodes: [0], groups: [[1, 2], [2]]}]");
 	expect(
-		"$SYNOD trace p.yaml --kind receive | awk '/pre-prepare from v0/ {n[$2]++} END {print n[\"v2\"], n[\"v3\"]}'",
+		"$SYNOD trace p.yaml --set protocol.window=200 --kind receive | awk '/pre-prepare from v0/ {n[$2]++} END {print n[\"v2\"], n[\"v3\"]}'",
 		0, "3 6\n");
 }
 
