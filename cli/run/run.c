@@ -667,7 +667,9 @@ static int run_ranked(const struct option_values *values, const char *const *arg
 	}
 	struct scenario_file *file = scenario_given(arguments[0], &values[OPTION_SET], values[OPTION_SKIP_UNFIT].n > 0);
 	int status = EXIT_USAGE;
-	if (file != NULL && scenario_may_run(file, arguments[0], NULL) && may_write(option_last(output), file, values)) {
+	const bool repeats_runs = run_file_request()->scenario != NULL; /* for another command, such as `verify` */
+	if (file != NULL && (repeats_runs || scenario_may_run(file, arguments[0], NULL)) &&
+		may_write(option_last(output), file, values)) {
 		uint64_t n_runs = shard_count(shard, file);
 		n_runs += n_runs == 0; /* a shard without runs also has a result */
 		if ((uint64_t)n_threads > n_runs) {
