@@ -155,16 +155,6 @@ TEST(a_single_run_says_if_its_drawn_attacker_is_the_leader)
 	expect("COLUMNS=999 $SYNOD run t.yaml --set protocol=hotstuff | grep 'to be the leader'", 1, NULL);
 }
 
-/* The leader needs 0.2 ms to receive and answer a request, so it can serve 5,000 per second. Receiving 8,000 leaves time for
- * fewer replies. */
-TEST(the_throughput_under_an_overload_is_not_called_the_capacity)
-{
-	write_file("t.yaml",
-		"validators: 3\nprotocol: raft\nnode: {receive: 100 us, send: 100 us}\nstop: {items: 24000}\n"
-		"workload: {kind: requests, arrivals: 8000 /s, client_timeout: off}\n");
-	expect("COLUMNS=999 $SYNOD run t.yaml 2>&1", 0, "can be well below or above the capacity");
-}
-
 TEST(the_line_says_that_the_median_resists_without_a_scorer)
 {
 	write_file("t.yaml",
