@@ -10,6 +10,7 @@
 
 #include "analysis/caption_keys.h"
 #include "base/for_python.h"
+#include "base/list_search.h"
 #include "base/memory.h"
 #include "base/notice.h"
 #include "base/process.h"
@@ -156,10 +157,7 @@ static size_t add_commands(const struct scenario *point, const char *commands[CO
 {
 	const char *command;
 	for (size_t i = 0; n < COMMANDS_MAX && (command = scenario_command(point, i)) != NULL; i++) {
-		size_t k = 0;
-		while (k < n && strcmp(commands[k], command) != 0) {
-			k++;
-		}
+		const size_t k = texts_find(commands, n, command);
 		commands[k] = command;
 		n += k == n && !programs_may_start(command);
 	}

@@ -1,5 +1,6 @@
 #include "results/where.h"
 
+#include "base/list_search.h"
 #include "base/memory.h"
 #include "base/spelling.h"
 #include "results/verdict.h"
@@ -329,11 +330,7 @@ static void list_values(const struct block *runs, const struct table_schema *sch
 	out[0] = '\0';
 	for (size_t i = 0; i < n && schema->columns[column].type == COLUMN_STRING; i++) {
 		const char *value = block_get(runs, schema, rows[i], column).string;
-		size_t k = 0;
-		while (k < n_seen && strcmp(seen[k], value) != 0) {
-			k++;
-		}
-		if (k < n_seen) {
+		if (texts_have(seen, n_seen, value)) {
 			continue;
 		}
 		if (n_seen == VALUES_LISTED || length + strlen(value) > 200) {

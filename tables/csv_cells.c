@@ -1,6 +1,7 @@
 /* Reads the plain numbers of a table file in one pass over its rows, and copies the columns that have other cells. */
 #include "csv_reader.h"
 
+#include "base/list_search.h"
 #include "base/text.h"
 #include "base/unicode.h"
 #include "csv_number.h"
@@ -30,11 +31,7 @@ const char *csv_add_unit(struct csv *csv, const char *name, const char *unit)
 
 static bool is_listed(const struct name_list *list, const char *text)
 {
-	size_t i = 0;
-	while (i < list->n && strcmp(list->names[i], text) != 0) {
-		i++;
-	}
-	return i < list->n;
+	return texts_have(list->names, list->n, text);
 }
 
 /* A whole number such as -200 also stands for -200.0. Three zeros may be thousands. */

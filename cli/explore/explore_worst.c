@@ -13,6 +13,7 @@
 #include "base/cleanup.h"
 #include "base/clock.h"
 #include "base/for_python.h"
+#include "base/list_search.h"
 #include "scenarios/plugin_settings.h"
 
 #include <assert.h>
@@ -66,10 +67,7 @@ static bool knows_attacks(const struct option_values *without)
 		names[n] = attack_registry.plugins[n]->name;
 	}
 	for (size_t i = 0; i < without->n; i++) {
-		size_t k = 0;
-		while (k < n && strcmp(names[k], without->values[i]) != 0) {
-			k++;
-		}
+		const size_t k = texts_find(names, n, without->values[i]);
 		if (k == n) {
 			const char *nearest = nearest_name(without->values[i], names, n);
 			if (nearest != NULL) {

@@ -1,6 +1,7 @@
 #include "list_facts.h"
 
 #include "base/json.h"
+#include "base/list_search.h"
 #include "base/memory.h"
 #include "base/note_list.h"
 #include "protocols/protocol.h"
@@ -43,12 +44,7 @@ struct description {
 
 static void add_entry(struct entries *entries, const char *text)
 {
-	for (size_t i = 0; i < entries->n; i++) {
-		if (strcmp(entries->all[i], text) == 0) {
-			return;
-		}
-	}
-	if (entries->n < ENTRIES_MAX) {
+	if (entries->n < ENTRIES_MAX && !texts_have(entries->all, entries->n, text)) {
 		entries->all[entries->n++] = text;
 	}
 }
@@ -59,10 +55,8 @@ static void add_fact(void *context, const struct plugin *owner, const struct fac
 	struct description *description = context;
 	struct entries *entries = &description->lines[fact->verb];
 	const char *name = fact->thing == NULL ? fact->phrase : fact->thing->name;
-	for (size_t i = 0; i < entries->n; i++) {
-		if (strcmp(entries->all[i], name) == 0) {
-			return;
-		}
+	if (texts_have(entries->all, entries->n, name)) {
+		return;
 	}
 	char text[2 * FACT_PHRASE_MAX + 8];
 	snprintf(text, sizeof(text), "%s%s%s", name, fact->condition[0] == '\0' ? "" : " if ", fact->condition);

@@ -6,6 +6,7 @@
 #include "shipped_scenarios.h"
 
 #include "base/json.h"
+#include "base/list_search.h"
 #include "lab/run.h"
 #include "scenarios/scenario.h"
 #include "base/param_kind.h"
@@ -25,11 +26,7 @@ struct lister {
 
 static bool is_wanted(const struct lister *lister, const char *name)
 {
-	size_t i = 0;
-	while (i < lister->n_wanted && strcmp(lister->wanted[i], name) != 0) {
-		i++;
-	}
-	return i < lister->n_wanted;
+	return texts_have(lister->wanted, lister->n_wanted, name);
 }
 
 static void end_list(struct lister *lister)

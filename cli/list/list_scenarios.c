@@ -2,6 +2,7 @@
 
 #include "list_brief.h"
 
+#include "base/list_search.h"
 #include "protocols/protocol.h"
 #include "scenarios/scenario.h"
 
@@ -34,10 +35,7 @@ static const char *question_of(const char *text, struct arena *arena)
 
 static void add_protocol(struct shipped *shipped, const char *name)
 {
-	size_t i = 0;
-	while (i < shipped->n_protocols && strcmp(shipped->protocols[i], name) != 0) {
-		i++;
-	}
+	const size_t i = texts_find(shipped->protocols, shipped->n_protocols, name);
 	if (i == shipped->n_protocols && i < SHIPPED_PROTOCOLS_MAX) {
 		shipped->protocols[shipped->n_protocols++] = name;
 	}

@@ -5,6 +5,7 @@
 #include "graph_script.h"
 #include "message_values.h"
 
+#include "base/list_search.h"
 #include "base/own_keys.h"
 #include "base/param_kind.h"
 
@@ -272,11 +273,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 
 static bool is_hook(const char *name)
 {
-	int hook = 0;
-	while (hook < HOOKS && strcmp(graph_hook_names[hook], name) != 0) {
-		hook++;
-	}
-	return hook < HOOKS;
+	return texts_have(graph_hook_names, HOOKS, name);
 }
 
 static bool is_option(const char *name)

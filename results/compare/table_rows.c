@@ -4,6 +4,7 @@
  * order are thus read once. If B has another order, its cursor returns to a run, and reads only the rows of this run. */
 #include "steps.h"
 
+#include "base/list_search.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 
@@ -141,11 +142,7 @@ static const char *const steps[] = {"item", "round", "node", "arrived_s", "truth
 /* Any other column comes last. */
 static size_t step_of(const char *column)
 {
-	size_t i = 0;
-	while (i < sizeof(steps) / sizeof(*steps) && strcmp(steps[i], column) != 0) {
-		i++;
-	}
-	return i;
+	return texts_find(steps, sizeof(steps) / sizeof(*steps), column);
 }
 
 static int by_step(const void *a, const void *b)

@@ -1,6 +1,7 @@
 /* Rules: actions on all messages that match a condition. Rules can reproduce any situation from a paper. A
  * rule checks each copy when it is sent, in order of receivers, and counts the matches. */
 #include "fault_common.h"
+#include "base/list_search.h"
 #include "sim/handover.h"
 #include "sim/mempool.h"
 #include "message_field_change.h"
@@ -146,10 +147,7 @@ static bool finish_messages(struct fault_rule *rule, const struct shape *shape, 
 	memset(rule->kinds, rule->message.n == 0 ? 0xff : 0, sizeof(rule->kinds));
 	for (size_t m = 0; m < rule->message.n; m++) {
 		const char *name = rule->message.names[m];
-		size_t i = 0;
-		while (i < n && strcmp(name, names[i]) != 0) {
-			i++;
-		}
+		const size_t i = texts_find(names, n, name);
 		if (messages_are_open(shape->messages) &&
 			(i == n || (i + 1 < n && message_format_of(shape->messages, kinds[i])->describes_itself))) {
 			add_open_kinds(rule, shape->messages);
@@ -245,10 +243,7 @@ static bool finish_fields(struct fault_rule *rule, const struct shape *shape, co
 																	   : NULL;
 			found = format != NULL && found == NULL ? message_field_find(format, condition.name) : found;
 			for (size_t k = 0; format != NULL && format->fields[k].name != NULL && n < NAMES_MAX; k++) {
-				size_t same = 0;
-				while (same < n && strcmp(names[same], format->fields[k].name) != 0) {
-					same++;
-				}
+				const size_t same = texts_find(names, n, format->fields[k].name);
 				names[same] = format->fields[k].name;
 				n += same == n;
 			}

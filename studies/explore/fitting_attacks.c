@@ -1,6 +1,7 @@
 #include "fitting_attacks.h"
 
 #include "attacks/choose.h"
+#include "base/list_search.h"
 #include "base/memory.h"
 #include "scenarios/plugin_settings.h"
 
@@ -38,11 +39,7 @@ char *attacks_text(const struct attack_space *space, const struct attack_choice 
 
 static bool is_excluded(const struct worst_case_request *request, const struct attack *attack)
 {
-	bool excluded = false;
-	for (size_t i = 0; i < request->n_without; i++) {
-		excluded |= strcmp(request->without[i], attack->plugin.name) == 0;
-	}
-	return excluded;
+	return texts_have(request->without, request->n_without, attack->plugin.name);
 }
 
 /* Does the attack fit the scenario? It is then the next kind of the space, which owns it. */

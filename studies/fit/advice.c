@@ -3,6 +3,7 @@
 #include "fitting.h"
 
 #include "base/for_python.h"
+#include "base/list_search.h"
 
 #include <assert.h>
 #include <math.h>
@@ -48,12 +49,7 @@ static bool is_load_or_size(const char *key)
 {
 	static const char *const keys[] = {
 		"validators", "workload.arrivals.rate", "workload.clients", "workload.outstanding", "workload.size"};
-	for (size_t i = 0; i < sizeof(keys) / sizeof(*keys); i++) {
-		if (strcmp(key, keys[i]) == 0) {
-			return true;
-		}
-	}
-	return false;
+	return texts_have(keys, sizeof(keys) / sizeof(*keys), key);
 }
 
 /* Doubles the largest number of a column. Among equal rows, the busiest is nearest to a limit. */

@@ -4,6 +4,7 @@
 
 #include "base/facts.h"
 #include "base/for_python.h"
+#include "base/list_search.h"
 #include "base/param_kind.h"
 #include "scenarios/scenario.h"
 #include "tables/cells.h"
@@ -44,10 +45,7 @@ static uint32_t count_owners(struct study *study)
 	struct arena *arena = &study->draft.arena;
 	bool *has_gap = arena_array(arena, bool, table->n_rows);
 	for (size_t i = 0; i < table->n_columns; i++) {
-		bool is_needed = study->used[i];
-		for (size_t k = 0; k < inputs.n && !is_needed; k++) {
-			is_needed = strcmp(inputs.names[k], table->column_names[i]) == 0;
-		}
+		const bool is_needed = study->used[i] || texts_have(inputs.names, inputs.n, table->column_names[i]);
 		const bool has_names = is_needed && column_profile(study->table, i, &study->missing).content == CONTENT_NAMES;
 		for (size_t row = 0; row < table->n_rows && is_needed; row++) {
 			has_gap[row] |= cell_is_missing(table, row, i, &study->missing, has_names);

@@ -1,4 +1,5 @@
 /* path: the composition of the mean latency, a stacked bar for each group. */
+#include "base/list_search.h"
 #include "base/memory.h"
 #include "figures/figure_job.h"
 
@@ -42,10 +43,7 @@ static const char *explained(const char *part)
 
 static size_t part_of(struct parts *parts, const char *name, const struct figure_job *job)
 {
-	size_t i = 0;
-	while (i < parts->n && strcmp(parts->names[i], name) != 0) {
-		i++;
-	}
+	const size_t i = texts_find(parts->names, parts->n, name);
 	if (i == parts->n && i < PARTS_MAX) {
 		parts->names[i] = name;
 		parts->values[i] = job_quantity(job, &latency_column);

@@ -3,6 +3,7 @@
 #include "trust.h"
 
 #include "base/for_python.h"
+#include "base/list_search.h"
 #include "base/memory.h"
 #include "base/note_list.h"
 #include "base/sort_order.h"
@@ -70,15 +71,6 @@ bool trust_replaces_series(const struct frame *frame)
 		strcmp(frame_setting(frame, 0, "series.window"), "1 s") == 0 && block != NULL && block->n_rows > 0;
 }
 
-static size_t find_role(const struct trust *trust, const char *name)
-{
-	size_t role = 0;
-	while (role < trust->n_roles && strcmp(trust->roles[role], name) != 0) {
-		role++;
-	}
-	return role;
-}
-
 /* Gives each sample its role. The samples are the table's rows of the frame's runs. False: there are too many roles. */
 static bool read_roles(struct trust *trust, const struct block *block, const struct table_schema *schema, size_t column)
 {
@@ -86,7 +78,7 @@ static bool read_roles(struct trust *trust, const struct block *block, const str
 	size_t n = 0;
 	for (size_t i = 0; i < block->n_rows; i++) {
 		const char *name = block_get(block, schema, i, column).string;
-		const size_t role = find_role(trust, name);
+		const size_t role = texts_find(trust->roles, trust->n_roles, name);
 		if (role == trust->n_roles && role < ROLES_MAX) {
 			trust->roles[trust->n_roles++] = name;
 		}
@@ -150,7 +142,7 @@ static size_t style_of(const struct trust *trust, size_t role)
 		snprintf(name, sizeof(name), "%.*s", (int)strcspn(at, ","), at);
 		at += strcspn(at, ",");
 		at += strspn(at, ", ");
-		const size_t listed = find_role(trust, name);
+		const size_t listed = texts_find(trust->roles, trust->n_roles, name);
 		if (listed == role) {
 			return n_listed % (2 * (size_t)PLOT_COLOURS);
 		}

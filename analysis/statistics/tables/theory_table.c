@@ -3,10 +3,10 @@
 
 #include "json_writer.h"
 #include "table_parts.h"
+#include "base/list_search.h"
 #include "runs/theories.h"
 
 #include <math.h>
-#include <string.h>
 
 #define SOURCES_MAX 8
 #define FAR 3 /* standard errors; chance alone puts one mean in 370 further off */
@@ -41,12 +41,7 @@ static struct off off_by(const struct pivot_cell *cell, const struct expected *e
 
 static void add_source(struct beside *beside, const char *words)
 {
-	for (size_t i = 0; i < beside->n_sources; i++) {
-		if (strcmp(beside->sources[i], words) == 0) {
-			return;
-		}
-	}
-	if (beside->n_sources < SOURCES_MAX) {
+	if (beside->n_sources < SOURCES_MAX && !texts_have(beside->sources, beside->n_sources, words)) {
 		beside->sources[beside->n_sources++] = words;
 	}
 }

@@ -3,6 +3,7 @@
 #include "point.h"
 
 #include "attacks/choose.h"
+#include "base/list_search.h"
 #include "protocols/questions.h"
 #include "scenarios/population.h"
 #include "workloads/items.h"
@@ -201,12 +202,7 @@ static bool check_drift(struct reader *reader, const struct tree *root, const st
 		return true;
 	}
 	const char *feature = ((const struct drift_settings *)common->drift.settings)->feature;
-	for (uint32_t i = 0; feature && i < items->n_features; i++) {
-		if (strcmp(items->feature_names[i], feature) == 0) {
-			return true;
-		}
-	}
-	if (!feature) {
+	if (!feature || texts_have(items->feature_names, items->n_features, feature)) {
 		return true;
 	}
 	if (items->n_features == 0) {
@@ -380,11 +376,7 @@ static bool check_regions(struct reader *reader, const struct tree *root, const 
 	}
 	const struct name_list *places = plugin_setting(latency, "places validators in regions");
 	for (size_t i = 0; i < regions->n && places->n > 0; i++) {
-		size_t k = 0;
-		while (k < places->n && strcmp(places->names[k], regions->names[i]) != 0) {
-			k++;
-		}
-		if (k == places->n) {
+		if (!texts_have(places->names, places->n, regions->names[i])) {
 			return refuse_at(reader, root, "workload.regions",
 				"workload.regions: `%.60s` is not listed in network.latency.place", regions->names[i]);
 		}

@@ -1,6 +1,7 @@
 /* Refuses misspelt lines and keys in the map `defaults` (replaced_defaults.h), which would otherwise have no effect. */
 #include "replaced_defaults.h"
 
+#include "base/list_search.h"
 #include "base/note_list.h"
 
 #include <string.h>
@@ -30,10 +31,8 @@ static void know_keys(struct known_names *keys, const struct param *table, struc
 static bool check_name(
 	const struct tree *name, const struct known_names *known, const char *what, struct diagnostics *diagnostics)
 {
-	for (size_t i = 0; i < known->n; i++) {
-		if (strcmp(known->all[i], name->text) == 0) {
-			return true;
-		}
+	if (texts_have(known->all, known->n, name->text)) {
+		return true;
 	}
 	if (!name->place.source->is_stored) {
 		const char *nearest = nearest_name(name->text, known->all, known->n);

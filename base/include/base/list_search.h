@@ -1,0 +1,24 @@
+/* Linear searches in short lists. */
+#ifndef BASE_LIST_SEARCH_H
+#define BASE_LIST_SEARCH_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <string.h>
+
+/* The index of the first text that equals `wanted`, or n if there is none. */
+static inline size_t texts_find(const char *const *texts, size_t n, const char *wanted)
+{
+	size_t i = 0;
+	while (i < n && strcmp(texts[i], wanted) != 0) {
+		i++;
+	}
+	return i;
+}
+
+static inline bool texts_have(const char *const *texts, size_t n, const char *wanted)
+{
+	return texts_find(texts, n, wanted) < n;
+}
+
+#endif
