@@ -1,5 +1,6 @@
 /* Attacks on clients: `false-reply`, `censor`. */
 #include "on_nodes.h"
+#include "base/list_search.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -30,11 +31,8 @@ struct attack_censor {
 static bool censor_ignores(const void *settings, const struct attack_request *request)
 {
 	const struct attack_censor *attack = settings;
-	bool ignored = attack->item >= 0 && request->item == (uint64_t)attack->item;
-	for (size_t i = 0; i < attack->of.n; i++) {
-		ignored = ignored || attack->of.nodes[i] == request->from;
-	}
-	return ignored;
+	return (attack->item >= 0 && request->item == (uint64_t)attack->item) ||
+		numbers_have(attack->of.nodes, attack->of.n, request->from);
 }
 
 static bool censor_finish(void *settings, const struct shape *shape, const char **param, char error[256])

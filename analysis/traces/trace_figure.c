@@ -1,6 +1,7 @@
 #include "trace_figure.h"
 
 #include "base/for_python.h"
+#include "base/list_search.h"
 #include "base/memory.h"
 #include "base/notice.h"
 
@@ -174,11 +175,7 @@ static void shown(struct trace_figure *trace, sim_time at_ns)
 
 static bool has_line(const struct trace_figure *trace, uint32_t node)
 {
-	bool has = trace->filter->n_nodes == 0;
-	for (size_t i = 0; i < trace->filter->n_nodes && !has; i++) {
-		has = trace->filter->nodes[i] == node;
-	}
-	return has;
+	return trace->filter->n_nodes == 0 || numbers_have(trace->filter->nodes, trace->filter->n_nodes, node);
 }
 
 /* Messages. */

@@ -16,6 +16,7 @@
 #include "watch/watch.h"
 
 #include "base/facts.h"
+#include "base/list_search.h"
 #include "base/param_kind.h"
 #include "base/sort_order.h"
 #include "scenarios/machines.h"
@@ -125,11 +126,7 @@ void stragglers_start(struct lab *lab)
 /* A list without numbers names the leader, which may be any validator. */
 static bool may_include(const struct node_list *nodes, uint32_t validator)
 {
-	bool may = nodes->n == 0;
-	for (size_t i = 0; i < nodes->n && !may; i++) {
-		may = nodes->nodes[i] == validator;
-	}
-	return may;
+	return nodes->n == 0 || numbers_have(nodes->nodes, nodes->n, validator);
 }
 
 /* `or_later`: a fault that has not acted yet counts too. */

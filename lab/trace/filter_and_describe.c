@@ -2,6 +2,7 @@
 #include "lab.h"
 #include "continued_run.h"
 #include "environment.h"
+#include "base/list_search.h"
 #include "mempool/mempool.h"
 #include "clients/transaction_store.h"
 #include "membership/membership.h"
@@ -80,10 +81,8 @@ bool trace_wanted(const struct trace_filter *filter, const struct trace_event *e
 	if (event->at_ns < filter->from_ns || event->at_ns >= filter->until_ns) {
 		return false;
 	}
-	bool at_node = filter->n_nodes == 0 || event->node == NODE_NONE;
-	for (size_t i = 0; i < filter->n_nodes && !at_node; i++) {
-		at_node = filter->nodes[i] == event->node;
-	}
+	const bool at_node = filter->n_nodes == 0 || event->node == NODE_NONE ||
+		numbers_have(filter->nodes, filter->n_nodes, event->node);
 	const struct message *message = event->message;
 	if (!at_node || (filter->without.whats >> event->what & 1) != 0 ||
 		(message != NULL && has(&filter->without, filter->protocol, message))) {
@@ -365,12 +364,7 @@ bool trace_concerns(const struct trace_run *run, const struct message *message, 
 {
 	transaction_id one;
 	struct request_list requests = requests_in(run->lab, message, &one);
-	for (uint32_t i = 0; i < requests.n; i++) {
-		if (requests.ids[i] == transaction) {
-			return true;
-		}
-	}
-	return false;
+	return numbers_have(requests.ids, requests.n, transaction);
 }
 
 transaction_id trace_transaction_of(const struct trace_run *run, const struct trace_event *event)

@@ -1,6 +1,7 @@
 /* The keys of each node, the committees of each slot, and the subnets in which they vote (validator.md and
  * p2p-interface.md of the consensus specification). */
 #include "keys.h"
+#include "base/list_search.h"
 
 /* The meshes of a slot are its subnets, and these two. */
 enum { MESH_BLOCKS = 64, MESH_AGGREGATES, N_MESHES };
@@ -109,15 +110,6 @@ static struct mesh_topic topic_of(const struct node *node, uint64_t slot, uint32
 		.end_ns = gasper_begins(gasper_settings_of(node), slot + (uint64_t)gasper_settings_of(node)->slots + 1)};
 }
 
-static bool is_among(const uint32_t *list, uint32_t n, uint32_t wanted)
-{
-	uint32_t i = 0;
-	while (i < n && list[i] != wanted) {
-		i++;
-	}
-	return i < n;
-}
-
 /* A subnet consists of its subscribers, and of the nodes with the committee's aggregators, which join for the slot. */
 static void form_committee(struct node *node, struct keys_slot *slot, uint32_t subnet)
 {
@@ -130,7 +122,7 @@ static void form_committee(struct node *node, struct keys_slot *slot, uint32_t s
 	committee->n_aggregates = 0;
 	for (uint32_t i = 0; i < keys_n_aggregators(node, committee); i++) {
 		uint32_t host = keys->host[slot->keys[committee->from + i]];
-		if (!is_among(committee->listeners, n, host)) {
+		if (!numbers_have(committee->listeners, n, host)) {
 			keys->members[n] = host;
 			committee->listeners[n++] = host;
 		}
@@ -139,7 +131,7 @@ static void form_committee(struct node *node, struct keys_slot *slot, uint32_t s
 	memset(committee->heard, 0, (size_t)n * keys->committee_words * sizeof(*committee->heard));
 	for (uint32_t i = 0; i < node->n_validators; i++) {
 		uint32_t first = keys->first_subnet[i], distance = subnet + (subnet < first ? n_subnets : 0) - first;
-		if (distance < settings->subscriptions && !is_among(committee->listeners, committee->n_listeners, i)) {
+		if (distance < settings->subscriptions && !numbers_have(committee->listeners, committee->n_listeners, i)) {
 			keys->members[n++] = i;
 		}
 	}

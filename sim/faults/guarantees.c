@@ -10,6 +10,7 @@
 #include "engine/guarantees.h"
 
 #include "fault_common.h"
+#include "base/list_search.h"
 
 #define LINK_SLOTS 1024
 
@@ -33,11 +34,7 @@ struct guarantees {
 
 static bool lists(const struct node_list *list, uint32_t validator)
 {
-	bool found = !list->given;
-	for (size_t i = 0; i < list->n; i++) {
-		found |= list->nodes[i] == validator;
-	}
-	return found;
+	return !list->given || numbers_have(list->nodes, list->n, validator);
 }
 
 static bool keep_down(const struct plugin_list *faults, uint32_t validator, bool with_rules)

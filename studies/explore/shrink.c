@@ -7,6 +7,7 @@
 
 #include "timeline.h"
 #include "unfold.h"
+#include "base/list_search.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -139,12 +140,7 @@ static bool leave_out(struct part *part, uint32_t node)
 
 static bool size_fits(const struct frame *frame, uint32_t n_validators)
 {
-	for (uint32_t i = 0; i < frame->n_sizes; i++) {
-		if (frame->sizes[i] == n_validators) {
-			return true;
-		}
-	}
-	return false;
+	return numbers_have(frame->sizes, frame->n_sizes, n_validators);
 }
 
 /* Removes validators, with the parts that only concern them. */

@@ -2,6 +2,7 @@
  * another. */
 #include "session_plan.h"
 
+#include "base/list_search.h"
 #include "base/quantity.h"
 
 #include <stdio.h>
@@ -67,11 +68,7 @@ bool session_has(const struct treasury_settings *settings, uint64_t session, uin
 		return true;
 	}
 	const struct node_list *group = &members->groups[session];
-	size_t i = 0;
-	while (i < group->n && group->nodes[i] != who) {
-		i++;
-	}
-	return i < group->n;
+	return numbers_have(group->nodes, group->n, who);
 }
 
 money session_bit(const struct treasury_settings *settings, uint64_t session)

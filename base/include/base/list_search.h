@@ -21,4 +21,13 @@ static inline bool texts_have(const char *const *texts, size_t n, const char *wa
 	return texts_find(texts, n, wanted) < n;
 }
 
+static inline bool numbers_have(const uint32_t *numbers, size_t n, uint32_t wanted)
+{
+	size_t i = 0;
+	while (i < n && numbers[i] != wanted) {
+		i++;
+	}
+	return i < n;
+}
+
 #endif

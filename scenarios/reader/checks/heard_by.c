@@ -2,6 +2,7 @@
 #include "point.h"
 
 #include "attacks/choose.h"
+#include "base/list_search.h"
 #include "protocols/questions.h"
 #include "workloads/items.h"
 
@@ -70,9 +71,7 @@ static bool is_named_attacker(const struct plugin_list *attacks, uint32_t valida
 	bool is = false;
 	for (size_t i = 0; i < attacks->n; i++) {
 		const struct node_list *nodes = &((const struct attack_common *)attacks->values[i].settings)->nodes;
-		for (size_t k = 0; k < nodes->n; k++) {
-			is = is || nodes->nodes[k] == validator;
-		}
+		is = is || numbers_have(nodes->nodes, nodes->n, validator);
 	}
 	return is;
 }
