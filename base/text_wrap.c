@@ -1,3 +1,4 @@
+#include "base/format_into.h"
 #include "base/text_wrap.h"
 
 #include "base/memory.h"
@@ -5,7 +6,6 @@
 #include "base/unicode.h"
 
 #include <stdbool.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -24,10 +24,7 @@ size_t text_screen_width(size_t otherwise)
 void text_append(char *out, size_t size, const char *format, ...)
 {
 	size_t length = strlen(out);
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(out + length, size - length, format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(out + length, size - length, format);
 }
 
 size_t text_columns(const char *text)

@@ -1,16 +1,13 @@
 #include "h5_errors.h"
+#include "base/format_into.h"
 
 #include <errno.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
 bool results_fail(struct results_error *error, const char *format, ...)
 {
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(error->text, sizeof(error->text), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(error->text, sizeof(error->text), format);
 	return false;
 }
 

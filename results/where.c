@@ -1,5 +1,6 @@
 #include "results/where.h"
 
+#include "base/format_into.h"
 #include "base/list_search.h"
 #include "base/memory.h"
 #include "base/spelling.h"
@@ -8,7 +9,6 @@
 
 #include <ctype.h>
 #include <math.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,10 +17,7 @@
 
 __attribute__((format(printf, 2, 3))) static int64_t refuse(struct results_error *error, const char *format, ...)
 {
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(error->text, sizeof(error->text), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(error->text, sizeof(error->text), format);
 	error->other = true;
 	return -1;
 }

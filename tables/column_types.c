@@ -1,6 +1,7 @@
 /* Decides the type and the unit of each column: as the user states them, or else by the cells and the heading. */
 #include "csv_reader.h"
 
+#include "base/format_into.h"
 #include "base/text.h"
 #include "base/unicode.h"
 #include "csv_number.h"
@@ -13,7 +14,6 @@
 #include <assert.h>
 #include <ctype.h>
 #include <math.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -50,10 +50,7 @@ bool column_is_stated(const struct csv_table *table, size_t column, enum table_t
 const char *csv_sentence(struct csv *csv, const char *format, ...)
 {
 	char text[400];
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(text, sizeof(text), format);
 	return arena_strdup(csv->arena, text);
 }
 

@@ -4,6 +4,7 @@
  * column of numbers. Otherwise, the file is refused. */
 #include "sim/columns.h"
 
+#include "base/format_into.h"
 #include "base/unicode.h"
 #include "column_search.h"
 #include "notation.h"
@@ -11,16 +12,12 @@
 
 #include <ctype.h>
 #include <math.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
 bool taking_refuse(struct taking *taking, const char *format, ...)
 {
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(taking->error, 256, format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(taking->error, 256, format);
 	return false;
 }
 

@@ -2,6 +2,7 @@
 
 #include "tables/column_types.h"
 #include "base/for_python.h"
+#include "base/format_into.h"
 #include "base/notice.h"
 
 #include <stdarg.h>
@@ -53,10 +54,7 @@ bool table_input_refuse(struct table_input *input, const char *format, ...)
 
 bool table_input_fail(struct table_input *input, const char *format, ...)
 {
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(input->error, sizeof(input->error), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(input->error, sizeof(input->error), format);
 	return false;
 }
 

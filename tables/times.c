@@ -1,5 +1,6 @@
 #include "tables/times.h"
 
+#include "base/format_into.h"
 #include "base/text.h"
 #include "dates.h"
 #include "tables/cells.h"
@@ -9,7 +10,6 @@
 
 #include <assert.h>
 #include <math.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -66,19 +66,13 @@ __attribute__((format(printf, 3, 4))) static bool refuse(
 	char room[TEXT_BYTES], *error = cells->out->error;
 	const int n = snprintf(error, sizeof(cells->out->error), "has `%s` under `%s` in %s, ",
 		excerpt(text_of(cells, row, room)).text, excerpt(cells->name).text, row_place(cells->table, row).text);
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(error + n, sizeof(cells->out->error) - (size_t)n, format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(error + n, sizeof(cells->out->error) - (size_t)n, format);
 	return false;
 }
 
 __attribute__((format(printf, 2, 3))) static void doubt(const struct time_cells *cells, const char *format, ...)
 {
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(cells->out->doubt, sizeof(cells->out->doubt), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(cells->out->doubt, sizeof(cells->out->doubt), format);
 }
 
 /* Reads the text in `form`, which may be NULL. Unless the user has stated that form, one with a single meaning will do too. */

@@ -1,3 +1,4 @@
+#include "base/format_into.h"
 #include "base/note_list.h"
 
 #include "base/memory.h"
@@ -5,7 +6,6 @@
 #include "base/related_kpis.h"
 
 #include <assert.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <xxhash.h>
@@ -40,10 +40,7 @@ const char *note_priority_name(enum note_priority priority)
 struct note_phrase note_phrase(const char *format, ...)
 {
 	struct note_phrase phrase;
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(phrase.text, sizeof(phrase.text), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(phrase.text, sizeof(phrase.text), format);
 	return phrase;
 }
 

@@ -2,6 +2,7 @@
  * schema twice: in their usual spelling, which editors complete, and as a pattern of all spellings that the reader corrects. */
 #include "list_schema.h"
 
+#include "base/format_into.h"
 #include "base/json.h"
 #include "base/memory.h"
 #include "base/notice.h"
@@ -15,7 +16,6 @@
 #include <assert.h>
 #include <ctype.h>
 #include <limits.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -59,10 +59,7 @@ struct keys {
 static __attribute__((format(printf, 1, 2))) struct name named(const char *format, ...)
 {
 	struct name name;
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(name.text, sizeof(name.text), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(name.text, sizeof(name.text), format);
 	return name;
 }
 

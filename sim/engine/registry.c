@@ -1,13 +1,13 @@
 #include "sim/registry.h"
 
 #include "base/facts.h"
+#include "base/format_into.h"
 #include "base/notice.h"
 #include "engine/fault.h"
 #include "engine/gossip.h"
 #include "engine/latency.h"
 #include "engine/topology.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,10 +19,7 @@ REGISTRY(fault_registry, .sort = "fault", .plural = "faults");
 
 __attribute__((format(printf, 2, 3))) static bool refuse(char why[REGISTRY_WHY], const char *format, ...)
 {
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(why, REGISTRY_WHY, format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(why, REGISTRY_WHY, format);
 	return false;
 }
 

@@ -2,10 +2,9 @@
 
 #include "engine/model_work.h"
 #include "base/facts.h"
+#include "base/format_into.h"
 #include "engine/builtin.h"
 #include "sim/message_format.h"
-
-#include <stdarg.h>
 
 extern const struct fault fault_crash, fault_pause, fault_partition, fault_cut, fault_flap, fault_isolate,
 	fault_slow_node, fault_slow_disk, fault_disk, fault_slow_link, fault_skew, fault_loss, fault_duplicate,
@@ -37,10 +36,7 @@ sim_time fault_release_ns(const struct plugin_value *fault)
 
 bool fault_refuse(const char *name, const char **param, char error[256], const char *format, ...)
 {
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(error, 256, format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(error, 256, format);
 	*param = name;
 	return false;
 }

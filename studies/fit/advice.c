@@ -3,11 +3,11 @@
 #include "fitting.h"
 
 #include "base/for_python.h"
+#include "base/format_into.h"
 #include "base/list_search.h"
 
 #include <assert.h>
 #include <math.h>
-#include <stdarg.h>
 #include <string.h>
 
 #define ROUGH 2.       /* the ratio of the ends of a range that deserves a sentence */
@@ -29,10 +29,7 @@ struct probes {
 __attribute__((format(printf, 2, 3))) static void advise(struct fit *fit, const char *format, ...)
 {
 	char text[1200];
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(text, sizeof(text), format);
 	assert(fit->n_advice < FIT_ADVICE_MAX);
 	fit->advice[fit->n_advice++] = arena_strdup(&fit->arena, text);
 }

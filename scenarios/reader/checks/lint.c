@@ -4,6 +4,7 @@
 #include "sweep_time.h"
 #include "when.h"
 
+#include "base/format_into.h"
 #include "base/memory.h"
 
 #include "attacks/attack.h"
@@ -20,7 +21,6 @@
 #include "workloads/workload.h"
 
 #include <math.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -109,10 +109,7 @@ __attribute__((format(printf, 4, 5))) static void note(
 		return;
 	}
 	char text[400];
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(text, sizeof(text), format);
 	finding->text = memory_copy_text(text);
 }
 
@@ -128,10 +125,7 @@ __attribute__((format(printf, 7, 8))) static void note_unused(const struct lint_
 	finding->fallback = fallback;
 	if (!applies && !finding->text) {
 		char why[500], text[800];
-		va_list arguments;
-		va_start(arguments, format);
-		vsnprintf(why, sizeof(why), format, arguments);
-		va_end(arguments);
+		FORMAT_INTO(why, sizeof(why), format);
 		snprintf(text, sizeof(text), "`%s` has no effect here: %s", finding->path, why);
 		struct text whole = {0};
 		text_add(&whole, text);

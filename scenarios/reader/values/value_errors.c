@@ -3,11 +3,11 @@
 #include "sweep/sweep.h"
 
 #include "base/for_python.h"
+#include "base/format_into.h"
 #include "base/note_list.h"
 #include "base/param_kind.h"
 
 #include <ctype.h>
-#include <stdarg.h>
 #include <string.h>
 
 /* Information about a numeric kind, including pairs of numbers, which have a range. */
@@ -151,10 +151,7 @@ static struct place place_of_path(const struct tree *root, const char *path)
 bool refuse_at(struct reader *reader, const struct tree *root, const char *path, const char *format, ...)
 {
 	char text[600];
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(text, sizeof(text), format);
 	diagnostics_error(reader->diagnostics, place_of_path(root, path), "%s", text);
 	return false;
 }
@@ -162,10 +159,7 @@ bool refuse_at(struct reader *reader, const struct tree *root, const char *path,
 bool refuse_value_at(struct reader *reader, const struct tree *root, const char *path, const char *format, ...)
 {
 	char text[600];
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(text, sizeof(text), format);
 	diagnostics_wrong_value(reader->diagnostics, place_of_path(root, path), PHRASE("%s %s", path, format), "%s", text);
 	return false;
 }
@@ -175,10 +169,7 @@ bool refuse_entry(struct reader *reader, const struct tree *root, const char *li
 {
 	const struct tree *entry = tree_get(root, list)->values[i], *value = key ? tree_get(entry, key) : NULL;
 	char text[600];
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(text, sizeof(text), format);
 	diagnostics_error(reader->diagnostics, value ? value->place : entry->place, "%s.%zu%s%s: %s", list, i,
 		key ? "." : "", key ? key : "", text);
 	return false;
@@ -189,10 +180,7 @@ bool refuse_word(struct reader *reader, struct place place, const char *word, co
 {
 	const char *nearest = nearest_name(word, names, n);
 	char text[600], all[1000];
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(text, sizeof(text), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(text, sizeof(text), format);
 	diagnostics_error(reader->diagnostics, place, nearest ? "%s: did you mean `%s`?" : "%s", text, nearest);
 	if (!nearest) {
 		names_join(all, sizeof(all), names, n, ", ");

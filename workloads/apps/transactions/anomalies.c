@@ -1,10 +1,10 @@
 #include "anomalies.h"
 #include "cycles.h"
 
+#include "base/format_into.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -67,10 +67,7 @@ __attribute__((format(printf, 5, 6))) static void report_anomaly(
 	struct analysis *analysis, enum anomaly_kind kind, uint32_t a, uint32_t b, const char *format, ...)
 {
 	char what[200];
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(what, sizeof(what), format, arguments);
-	va_end(arguments);
+	FORMAT_INTO(what, sizeof(what), format);
 	struct anomaly anomaly = {.kind = kind, .n = b == NO_TXN ? 1 : 2, .txns = {a, b}, .what = what};
 	analysis->report(analysis->context, &anomaly);
 	analysis->n_found++;
