@@ -62,11 +62,6 @@ static inline void push(struct mesh_network *network, sim_time at_ns, struct hop
 		(uint64_t)hop.flood << 41 | (uint64_t)hop.member << 21 | (uint64_t)hop.from << 1 | hop.is_checked);
 }
 
-static sim_time later(sim_time a, sim_time b)
-{
-	return a > b ? a : b;
-}
-
 /* Histograms. */
 
 static inline void times_add(struct mesh_times *times, sim_time ns, uint32_t n)
@@ -124,7 +119,7 @@ static inline void add_duplicate(
 		receive_duplicates(network, id); /* most of them belong to the past */
 	}
 	duplicates->from_ns = duplicates->bytes == 0 || at_ns < duplicates->from_ns ? at_ns : duplicates->from_ns;
-	duplicates->lead_ns = duplicates->bytes == 0 ? sent_for_ns : later(duplicates->lead_ns, sent_for_ns);
+	duplicates->lead_ns = duplicates->bytes == 0 ? sent_for_ns : later_of(duplicates->lead_ns, sent_for_ns);
 	duplicates->bytes += bytes;
 	duplicates->byte_ns += bytes * (double)at_ns;
 }
@@ -163,15 +158,15 @@ static sim_time work(struct node *node, const struct mesh_flood *flood, bool pub
 		return ready_ns;
 	}
 	if (port->cores == NULL) {
-		return later(world_work(world, node, cost_ns), sim_time_add(ready_ns, cost_ns));
+		return later_of(world_work(world, node, cost_ns), sim_time_add(ready_ns, cost_ns));
 	}
 	uint64_t n_parts = (uint64_t)flood->n_items * (mesh->topic.n_signatures + mesh->topic.n_aggregates);
 	if (n_parts <= 1) {
-		return later(cores_work(port->cores, node, cost_ns), sim_time_add(ready_ns, cost_ns));
+		return later_of(cores_work(port->cores, node, cost_ns), sim_time_add(ready_ns, cost_ns));
 	}
 	sim_time part_ns = cost_ns / (sim_time)n_parts;
 	sim_time least_ns = times_or_never(part_ns, (n_parts + port->cores->n - 1) / port->cores->n);
-	return later(cores_share(port->cores, node, part_ns, n_parts), sim_time_add(ready_ns, least_ns));
+	return later_of(cores_share(port->cores, node, part_ns, n_parts), sim_time_add(ready_ns, least_ns));
 }
 
 /* Hops. */
@@ -208,7 +203,7 @@ static void forward(struct mesh_network *network, struct node *node, struct hop 
 	const struct mesh_link *links = is_member ? mesh->links + (size_t)hop.member * network->settings.degree : chosen;
 	uint32_t n_links = is_member ? mesh->n_links[hop.member] : mesh_link_outsider(mesh, node->id, chosen);
 	sim_time takes_ns = has_cards ? card_transmit_ns(world, &world->ports[node->id], flood->size_bytes) : 0;
-	sim_time leaves_ns = has_cards ? later(node->traffic->egress_until, world->now) : world->now;
+	sim_time leaves_ns = has_cards ? later_of(node->traffic->egress_until, world->now) : world->now;
 	bool may_lose = world->has_faults || world->lossy;
 	uint64_t n_sent = 0;
 	for (const struct mesh_link *link = links; link < links + n_links; link++) {
@@ -244,7 +239,7 @@ static void on_checked(struct mesh_network *network, struct node *node, struct h
 	sim_time now = network->world->now;
 	if (hop.from != node->id) {
 		times_add(&topic->arrivals->since_published, now - flood->published_ns, flood->n_items);
-		times_add(&topic->arrivals->since_begin, later(now - topic->begin_ns, 0), flood->n_items);
+		times_add(&topic->arrivals->since_begin, later_of(now - topic->begin_ns, 0), flood->n_items);
 		flood->mark += (uint64_t)now * (2 * (uint64_t)node->id + 1);
 	}
 	if (hop.member >= flood->mesh->n_listeners || topic->deliver(node, hop.from, topic->round, flood->body)) {

@@ -128,11 +128,6 @@ static bool is_same_fate(struct fate a, struct fate b)
 	return a.what == b.what && a.delay_ns == b.delay_ns;
 }
 
-static int compare(uint64_t a, uint64_t b)
-{
-	return (a > b) - (a < b);
-}
-
 /* Orders by kind, view, instance, sender and receiver. */
 static int compare_links(const struct copies *a, const struct copies *b)
 {
@@ -142,15 +137,15 @@ static int compare_links(const struct copies *a, const struct copies *b)
 	while (i < 4 && keys[i][0] == keys[i][1]) {
 		i++;
 	}
-	return compare(keys[i][0], keys[i][1]);
+	return ORDER(keys[i][0], keys[i][1]);
 }
 
 /* Restarts come first, since later rules do not see a dropped message. */
 static int by_order(const void *a, const void *b)
 {
 	const struct copies *x = a, *y = b;
-	int restarts = compare(x->fate.what != RESTARTS, y->fate.what != RESTARTS);
-	return restarts != 0 ? restarts : compare(x->order, y->order);
+	int restarts = ORDER(x->fate.what != RESTARTS, y->fate.what != RESTARTS);
+	return restarts != 0 ? restarts : ORDER(x->order, y->order);
 }
 
 static int by_link(const void *a, const void *b)

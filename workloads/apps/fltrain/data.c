@@ -1,4 +1,5 @@
 #include "base/sort_order.h"
+#include "tables/cells.h"
 #include "class_labels.h"
 #include "data.h"
 #include "digits.h"
@@ -37,11 +38,6 @@ const struct csv_table *data_builtin(const char *name)
 bool data_is_own(const struct data_settings *settings)
 {
 	return settings->table == &own_table;
-}
-
-static double cell(const struct csv_table *table, size_t row, size_t column)
-{
-	return table->cells[row * table->n_columns + column];
 }
 
 static bool has_words(const struct csv_table *table)
@@ -210,12 +206,12 @@ static void measure_features(struct data *data, const struct csv_table *table, s
 	data->sds = arena_array(arena, double, data->n_features);
 	for (uint32_t i = 0; i < n; i++) {
 		for (uint32_t k = 0; k < data->n_features; k++) {
-			data->means[k] += cell(table, i, k) / n;
+			data->means[k] += cell_number(table, i, k) / n;
 		}
 	}
 	for (uint32_t i = 0; i < n; i++) {
 		for (uint32_t k = 0; k < data->n_features; k++) {
-			const double deviation = cell(table, i, k) - data->means[k];
+			const double deviation = cell_number(table, i, k) - data->means[k];
 			data->sds[k] += deviation * deviation / n;
 		}
 	}
@@ -227,8 +223,8 @@ static void measure_features(struct data *data, const struct csv_table *table, s
 static double scaled_cell(const struct data *data, size_t row, uint32_t k)
 {
 	const struct csv_table *table = data->settings.table;
-	const double x = row < table->n_rows ? cell(table, row, k)
-										 : cell(data->settings.test_table, row - table->n_rows, k);
+	const double x = row < table->n_rows ? cell_number(table, row, k)
+										 : cell_number(data->settings.test_table, row - table->n_rows, k);
 	if (!data->settings.standardise) {
 		return x;
 	}
@@ -301,7 +297,7 @@ static void take_labels(const struct data *data, const struct csv_table *table, 
 		return;
 	}
 	for (size_t i = 0; i < table->n_rows; i++) {
-		y[i] = cell(table, i, data->n_features);
+		y[i] = cell_number(table, i, data->n_features);
 	}
 }
 

@@ -19,28 +19,23 @@ struct checking {
 	struct linear_violation violation;
 };
 
-static int compare(uint64_t a, uint64_t b)
-{
-	return (a > b) - (a < b);
-}
-
 /* Sorts by key and value, with a value's write before its reads. */
 static int by_cluster(const void *a, const void *b)
 {
 	const struct linear_operation *x = a, *y = b;
-	int order = compare(x->key, y->key);
-	order = order != 0 ? order : compare(x->value, y->value);
+	int order = ORDER(x->key, y->key);
+	order = order != 0 ? order : ORDER(x->value, y->value);
 	order = order != 0 ? order : y->write - x->write;
-	order = order != 0 ? order : compare(x->start, y->start);
-	return order != 0 ? order : compare(x->id, y->id);
+	order = order != 0 ? order : ORDER(x->start, y->start);
+	return order != 0 ? order : ORDER(x->id, y->id);
 }
 
 /* Sorts by the earliest end. */
 static int by_end(const void *a, const void *b)
 {
 	const struct cluster *x = a, *y = b;
-	int order = compare(x->end, y->end);
-	return order != 0 ? order : compare(x->start, y->start);
+	int order = ORDER(x->end, y->end);
+	return order != 0 ? order : ORDER(x->start, y->start);
 }
 
 static void found(struct checking *checking, enum linear_fault fault, const struct linear_operation *read,
