@@ -3,6 +3,7 @@
 #include "attacks/client_ranks.h"
 #include "call_craft.h"
 #include "base/for_python.h"
+#include "base/param_refuse.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -14,24 +15,18 @@
 
 const struct param attack_who_params[] = {ATTACK_WHO_PARAMS(struct attack_who), PARAM_END};
 
-static bool refuse(const char **param, const char *name)
-{
-	*param = name;
-	return false;
-}
-
 static bool nodes_check(
 	const struct node_list *nodes, bool may_lead, const struct shape *shape, const char **param, char error[256])
 {
 	if (nodes->leader && !may_lead) {
-		snprintf(error, 256, "must be validator numbers: attacks on predictions do not accept `leader`");
-		return refuse(param, "nodes");
+		return param_refuse(
+			"nodes", param, error, "must be validator numbers: attacks on predictions do not accept `leader`");
 	}
 	for (size_t i = 0; i < nodes->n; i++) {
 		if (nodes->nodes[i] >= shape->n_validators) {
-			snprintf(error, 256, "names validator %" PRIu32 ", but validators are numbered 0 to %" PRIu32,
-				nodes->nodes[i], shape->n_validators - 1);
-			return refuse(param, "nodes");
+			return param_refuse("nodes", param, error,
+				"names validator %" PRIu32 ", but validators are numbered 0 to %" PRIu32, nodes->nodes[i],
+				shape->n_validators - 1);
 		}
 	}
 	return true;
@@ -46,30 +41,27 @@ static bool finish(void *settings, bool may_lead, const struct shape *shape, con
 	bool has_fraction = common->fraction != FRACTION_UNSET, has_count = common->count != COUNT_UNSET;
 	const char *said = has_fraction ? "fraction" : has_count ? "count" : "nodes";
 	if (has_fraction && !(common->fraction >= 0 && common->fraction <= 1)) {
-		snprintf(error, 256, "must be a share of the validators in [0, 1], got %g", common->fraction);
-		return refuse(param, "fraction");
+		return param_refuse(
+			"fraction", param, error, "must be a share of the validators in [0, 1], got %g", common->fraction);
 	}
 	if (has_count && (common->count < 0 || common->count > shape->n_validators)) {
-		snprintf(error, 256, "must be a number of validators from 0 to %" PRIu32 ", got %" PRId64, shape->n_validators,
-			common->count);
-		return refuse(param, "count");
+		return param_refuse("count", param, error, "must be a number of validators from 0 to %" PRIu32 ", got %" PRId64,
+			shape->n_validators, common->count);
 	}
 	if (has_fraction + has_count + common->nodes.given > 1) {
-		snprintf(error, 256,
+		return param_refuse(said, param, error,
 			"cannot be combined with `%s`: use one of `fraction`, `count` and `nodes` to select the attackers",
 			has_count && has_fraction ? "count" : "nodes");
-		return refuse(param, said);
 	}
 	if (!has_fraction && !has_count && !common->nodes.given) {
-		snprintf(error, 256, "is missing: select the attackers with `fraction`, `count` or `nodes`");
-		return refuse(param, "fraction");
+		return param_refuse(
+			"fraction", param, error, "is missing: select the attackers with `fraction`, `count` or `nodes`");
 	}
 	if (common->nodes.given && !nodes_check(&common->nodes, may_lead, shape, param, error)) {
 		return false;
 	}
 	if (common->until_ns <= common->from_ns) {
-		snprintf(error, 256, "must be after `from`");
-		return refuse(param, "until");
+		return param_refuse("until", param, error, "must be after `from`");
 	}
 	return true;
 }
@@ -87,14 +79,13 @@ bool attack_nodes_finish(void *settings, const struct shape *shape, const char *
 bool attack_groups_finish(const struct node_groups *groups, const char **param, char error[256])
 {
 	if (groups->n == 1) {
-		snprintf(error, 256,
+		return param_refuse("groups", param, error,
 			"must have at least two groups, such as [[1], [2, 3]]: one for each of the conflicting proposals");
-		return refuse(param, "groups");
 	}
 	for (size_t i = 0; i < groups->n; i++) {
 		if (groups->groups[i].n == 0 || groups->groups[i].leader) {
-			snprintf(error, 256, "must have at least one validator in each group, such as [[1], [2, 3]]");
-			return refuse(param, "groups");
+			return param_refuse(
+				"groups", param, error, "must have at least one validator in each group, such as [[1], [2, 3]]");
 		}
 	}
 	return true;

@@ -1,7 +1,6 @@
 /* Attacks on the node as a whole: `crash-prone`, `twins`. The laboratory carries them out. */
 #include "on_nodes.h"
-
-#include <stdio.h>
+#include "base/param_refuse.h"
 
 struct attack_crash_prone {
 	struct attack_common common;
@@ -46,15 +45,11 @@ static bool twins_finish(void *settings, const struct shape *shape, const char *
 		return false;
 	}
 	if (attack->groups.n > 2) {
-		*param = "groups";
-		snprintf(error, 256, "must be two groups, one for each twin, such as [[1], [2, 3]]");
-		return false;
+		return param_refuse("groups", param, error, "must be two groups, one for each twin, such as [[1], [2, 3]]");
 	}
 	if (attack->common.nodes.leader) {
-		*param = "nodes";
-		snprintf(error, 256,
+		return param_refuse("nodes", param, error,
 			"must list validator numbers and cannot be `leader`, because the twins are created when the run starts");
-		return false;
 	}
 	return attack_nodes_finish(settings, shape, param, error);
 }

@@ -8,6 +8,7 @@
 #include "base/list_search.h"
 #include "base/own_keys.h"
 #include "base/param_kind.h"
+#include "base/param_refuse.h"
 
 #define GRAPH_TIMERS (GRAPH_TIMER_ASK + 1)
 #define EXTRA_DELAYS_MAX 100
@@ -260,9 +261,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 		return false;
 	}
 	if (shape->n_validators > UINT32_C(1) << BLOCK_AUTHOR_BITS || !run_for_options(own, why)) {
-		*param = "kind";
-		snprintf(error, 256, "does not fit these settings: %.220s", why);
-		return false;
+		return param_refuse("kind", param, error, "does not fit these settings: %.220s", why);
 	}
 	own->narwhal.graph.power = own->power;
 	own->narwhal.signatures = own->signatures;

@@ -9,8 +9,7 @@
  * when more than half of the validators have made it or built on it, however many blocks each of them made: one of
  * these validators is honest. */
 #include "nakamoto.h"
-
-#include <stdio.h>
+#include "base/param_refuse.h"
 
 static const struct param params[] = {
 	PLANTED_PARAM(struct nakamoto_settings){PARAM(DURATION, "interval", struct nakamoto_settings, interval_ns),
@@ -32,10 +31,8 @@ static bool finish(void *of, const struct shape *shape, const char **param, char
 		settings->confirmations = shape->n_validators / 2 + 1;
 	}
 	if (settings->confirmations > shape->n_validators) {
-		*param = "confirmations";
-		snprintf(error, 256, "must be at most the number of validators, %u, got %lld", shape->n_validators,
-			(long long)settings->confirmations);
-		return false;
+		return param_refuse("confirmations", param, error, "must be at most the number of validators, %u, got %lld",
+			shape->n_validators, (long long)settings->confirmations);
 	}
 	settings->by_miners = true;
 	settings->rule = NAKAMOTO_LONGEST_BY_ID;

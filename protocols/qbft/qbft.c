@@ -1,7 +1,6 @@
 /* QBFT's entry in the registry: settings, start and dispatch. */
 #include "qbft.h"
-
-#include <stdio.h>
+#include "base/param_refuse.h"
 
 static const struct param params[] = {
 	ROUNDS_PARAMS{PARAM(DURATION, "round_timeout", struct qbft_settings, round_timeout_ns), .flags = PARAM_AUTO,
@@ -33,9 +32,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 	struct qbft_settings *qbft = settings;
 	qbft->rounds.timeout_ns = qbft->round_timeout_ns;
 	if (qbft->empty_period_ns < qbft->block_period_ns) {
-		*param = "empty_period";
-		snprintf(error, 256, "must be at least `block_period`");
-		return false;
+		return param_refuse("empty_period", param, error, "must be at least `block_period`");
 	}
 	return rounds_finish(settings, shape, param, error);
 }

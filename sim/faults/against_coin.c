@@ -51,7 +51,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 		kind++;
 	}
 	if (kind == KINDS) {
-		return fault_refuse("field", param, error,
+		return param_refuse("field", param, error,
 			FOR_CALLER(
 				"is \"%.40s\", which no message of the protocol has; `[[synod list PROTOCOL]]` shows the fields"),
 			fault->field);

@@ -69,7 +69,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 {
 	((struct fault_chaos *)settings)->formats = shape->messages;
 	if (shape->n_validators > DRAWN_VALIDATORS_MAX) {
-		return fault_refuse("steps", param, error, "can be disturbed among at most %d validators: use `loss` for more",
+		return param_refuse("steps", param, error, "can be disturbed among at most %d validators: use `loss` for more",
 			DRAWN_VALIDATORS_MAX);
 	}
 	return fault_finish_window(settings, shape, param, error);

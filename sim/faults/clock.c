@@ -84,10 +84,10 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 {
 	const struct fault_skew *skew = settings;
 	if (skew->offset_ns == 0 && skew->drift_ppm == 0 && !shape->baseline) {
-		return fault_refuse("offset", param, error, "and drift are both 0, which changes nothing: set one of them");
+		return param_refuse("offset", param, error, "and drift are both 0, which changes nothing: set one of them");
 	}
 	if (skew->offset_ns < 0 && -skew->offset_ns > skew->common.from_ns) {
-		return fault_refuse("offset", param, error,
+		return param_refuse("offset", param, error,
 			"sets the clock back to before 0 s: begin the fault later, or set the other clocks forward");
 	}
 	return fault_finish_nodes(&skew->nodes, "nodes", param, error) &&

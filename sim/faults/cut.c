@@ -111,11 +111,11 @@ static bool partition_finish(void *settings, const struct shape *shape, const ch
 	partition->formats = shape->messages;
 	for (size_t g = 0; g < partition->groups.n; g++) {
 		if (partition->groups.groups[g].n == 0) {
-			return fault_refuse("groups", param, error, "group %zu is empty: name its validators or remove it", g);
+			return param_refuse("groups", param, error, "group %zu is empty: name its validators or remove it", g);
 		}
 	}
 	if (partition->groups.n == 0) {
-		return fault_refuse("groups", param, error,
+		return param_refuse("groups", param, error,
 			"names no group: list the validators that still reach each other, such as [[0, 1], [2, 3]]");
 	}
 	return fault_finish_window(settings, shape, param, error);
@@ -243,7 +243,7 @@ static bool cut_finish(void *settings, const struct shape *shape, const char **p
 {
 	const struct fault_cut *cut = settings;
 	if (!cut->from.given && !cut->to.given) {
-		return fault_refuse(
+		return param_refuse(
 			"from_nodes", param, error, "and to_nodes are missing: name the senders, the receivers, or both");
 	}
 	return finish_way(&cut->from, &cut->to, param, error) && fault_finish_window(settings, shape, param, error);
@@ -329,7 +329,7 @@ static bool flap_finish(void *settings, const struct shape *shape, const char **
 	const struct fault_flap *flap = settings;
 	bool way = flap->from.given || flap->to.given;
 	if (flap->nodes.given == way) {
-		return fault_refuse("nodes", param, error,
+		return param_refuse("nodes", param, error,
 			way ? "cannot be combined with from_nodes or to_nodes: `nodes` cuts both directions, the others only one"
 				: "is missing: name the affected validators with `nodes`, or with from_nodes and to_nodes");
 	}
@@ -424,7 +424,7 @@ static bool isolate_finish(void *settings, const struct shape *shape, const char
 {
 	const struct fault_isolate *isolate = settings;
 	if (isolate->follow && !isolate->nodes.leader) {
-		return fault_refuse("follow", param, error, "needs nodes: leader");
+		return param_refuse("follow", param, error, "needs nodes: leader");
 	}
 	return fault_finish_nodes(&isolate->nodes, "nodes", param, error) &&
 		fault_finish_window(settings, shape, param, error);

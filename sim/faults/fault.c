@@ -2,7 +2,6 @@
 
 #include "engine/model_work.h"
 #include "base/facts.h"
-#include "base/format_into.h"
 #include "engine/builtin.h"
 #include "sim/message_format.h"
 
@@ -34,23 +33,16 @@ sim_time fault_release_ns(const struct plugin_value *fault)
 	return fault->plugin == &fault_rule.plugin && rule->action == RULE_HOLD ? rule->release_ns : 0;
 }
 
-bool fault_refuse(const char *name, const char **param, char error[256], const char *format, ...)
-{
-	FORMAT_INTO(error, 256, format);
-	*param = name;
-	return false;
-}
-
 bool fault_finish_window(void *settings, const struct shape *shape, const char **param, char error[256])
 {
 	const struct fault_common *common = settings;
-	return common->until_ns > common->from_ns || fault_refuse("until", param, error, "must be later than `from`");
+	return common->until_ns > common->from_ns || param_refuse("until", param, error, "must be later than `from`");
 }
 
 bool fault_finish_nodes(const struct node_list *nodes, const char *name, const char **param, char error[256])
 {
 	return nodes->leader || nodes->n > 0 || !nodes->given ||
-		fault_refuse(name, param, error, "names no node: give a list such as [0, 3], or leader");
+		param_refuse(name, param, error, "names no node: give a list such as [0, 3], or leader");
 }
 
 void fault_tell(struct world *world, uint32_t node, struct fault_event event)

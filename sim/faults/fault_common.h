@@ -3,6 +3,7 @@
 #define SIM_FAULT_COMMON_H
 
 #include "engine/drawing.h"
+#include "base/param_refuse.h"
 #include "engine/fault.h"
 #include "engine/latency.h"
 #include "world_inner.h"
@@ -61,9 +62,6 @@ static inline bool adds_nothing(const struct plugin_value *delay)
 bool fault_finish_window(void *settings, const struct shape *shape, const char **param, char error[256]);
 /* Refuses a list that is given but empty. */
 bool fault_finish_nodes(const struct node_list *nodes, const char *name, const char **param, char error[256]);
-/* Reports an error about a parameter. Returns false. */
-bool fault_refuse(const char *name, const char **param, char error[256], const char *format, ...)
-	__attribute__((format(printf, 4, 5)));
 
 /* An entry of world->followers. `leads` is called within the handler of a validator that has begun to lead. */
 struct follower {

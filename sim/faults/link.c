@@ -116,7 +116,7 @@ static bool slow_finish(void *settings, const struct shape *shape, const char **
 {
 	const struct fault_slow_link *slow = settings;
 	if (adds_nothing(&slow->delay) && slow->factor == 1 && !shape->baseline) {
-		return fault_refuse("delay", param, error,
+		return param_refuse("delay", param, error,
 			"is none and factor is 1, which changes nothing: set one of them, such as delay: 50 ms");
 	}
 	return fault_finish_nodes(&slow->from, "from_nodes", param, error) &&

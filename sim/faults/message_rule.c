@@ -255,7 +255,7 @@ static bool finish_fields(struct fault_rule *rule, const struct shape *shape, co
 			return refuse_name(condition.name, "field of this message", names, n, shape, error);
 		}
 		if (condition.value == NULL || !value_read(found, condition.value, &value)) {
-			return fault_refuse("fields", param, error,
+			return param_refuse("fields", param, error,
 				"must have the form `%s = VALUE`, with a value as `synod trace` shows it", condition.name);
 		}
 	}
@@ -269,7 +269,7 @@ static bool finish_changes(
 	for (size_t i = 0; i < rule->with.n; i++) {
 		struct field_change change;
 		if (!field_change_read(rule->with.names[i], &change)) {
-			return fault_refuse("with", param, error,
+			return param_refuse("with", param, error,
 				"must have the form `FIELD = VALUE`, where VALUE is a number, `next`, `previous`, `none` or `earlier`");
 		}
 		bool found = has_open_kinds(rule);
@@ -279,14 +279,14 @@ static bool finish_changes(
 			found = format != NULL && message_field_find(format, change.name) != NULL;
 		}
 		if (!found) {
-			return fault_refuse("with", param, error,
+			return param_refuse("with", param, error,
 				"names the field \"%s\", which these messages do not have; `synod "
 				"list PROTOCOL` shows their fields",
 				change.name);
 		}
 	}
 	return rule->with.n == 0 || rule->action == RULE_REPLACE ||
-		fault_refuse("with", param, error, "needs action: replace");
+		param_refuse("with", param, error, "needs action: replace");
 }
 
 /* The list is ascending, so its last number is the highest. */
@@ -298,10 +298,10 @@ static bool finish_clients(
 		return true;
 	}
 	return shape->n_clients == 0
-		? fault_refuse(name, param, error,
+		? param_refuse(name, param, error,
 			  "names client %u, but this workload's clients run on validators: name the validator instead",
 			  last - NODE_CLIENT)
-		: fault_refuse(name, param, error, "names client %u, but the last is client %u", last - NODE_CLIENT,
+		: param_refuse(name, param, error, "names client %u, but the last is client %u", last - NODE_CLIENT,
 			  shape->n_clients - 1);
 }
 
@@ -317,20 +317,20 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 		return false;
 	}
 	if (rule->view != ANY && rule->term != ANY) {
-		return fault_refuse(
+		return param_refuse(
 			"term", param, error, "and `view` are two names for the same setting: use only one of them");
 	}
 	if (rule->nth == 0) {
-		return fault_refuse("nth", param, error, "must be a whole number of at least 1, got 0");
+		return param_refuse("nth", param, error, "must be a whole number of at least 1, got 0");
 	}
 	if (rule->release_ns != PARAM_AUTO_VALUE && rule->action != RULE_HOLD) {
-		return fault_refuse("release", param, error, "needs action: hold");
+		return param_refuse("release", param, error, "needs action: hold");
 	}
 	if (rule->delay_ns != 0 && rule->action != RULE_DELAY && rule->action != RULE_DUPLICATE) {
-		return fault_refuse("delay", param, error, "needs action: delay or duplicate");
+		return param_refuse("delay", param, error, "needs action: delay or duplicate");
 	}
 	if (rule->copies != 1 && rule->action != RULE_DUPLICATE) {
-		return fault_refuse("copies", param, error, "needs action: duplicate");
+		return param_refuse("copies", param, error, "needs action: duplicate");
 	}
 	switch ((enum rule_action)rule->action) {
 	case RULE_HOLD:
@@ -338,33 +338,33 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 			rule->release_ns = rule->common.until_ns;
 		}
 		if (rule->release_ns == SIM_NEVER) {
-			return fault_refuse(
+			return param_refuse(
 				"release", param, error, "is missing: set the time at which held messages arrive, such as 5 s");
 		}
 		break;
 	case RULE_DELAY:
 		if (rule->delay_ns == 0) {
-			return fault_refuse("delay", param, error, "is 0 s: set a delay, such as 100 ms");
+			return param_refuse("delay", param, error, "is 0 s: set a delay, such as 100 ms");
 		}
 		break;
 	case RULE_REPLACE:
 		if (rule->from.n == 0) {
-			return fault_refuse("from_nodes", param, error,
+			return param_refuse("from_nodes", param, error,
 				"must name the senders whose messages are replaced, such as [0]; they will count as Byzantine");
 		}
 		if (rule->from.nodes[rule->from.n - 1] >= NODE_CLIENT) {
-			return fault_refuse(
+			return param_refuse(
 				"from_nodes", param, error, "names a client, but `replace` works only on messages between validators");
 		}
 		if (!shape->lies && rule->with.n == 0) {
-			return fault_refuse("action", param, error,
+			return param_refuse("action", param, error,
 				"is replace, which this protocol does not support: its messages cannot be forged");
 		}
 		break;
 	case RULE_RESTART:
 	case RULE_CRASH:
 		if (rule->from.n > 0 && rule->from.nodes[rule->from.n - 1] >= NODE_CLIENT) {
-			return fault_refuse("from_nodes", param, error, "names a client, but only validators can crash");
+			return param_refuse("from_nodes", param, error, "names a client, but only validators can crash");
 		}
 		break;
 	default:

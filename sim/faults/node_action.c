@@ -34,7 +34,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 {
 	const struct fault_step *step = settings;
 	if (!step->node.leader && step->node.n != 1) {
-		return fault_refuse("node", param, error, "must be the number of one validator, or leader");
+		return param_refuse("node", param, error, "must be the number of one validator, or leader");
 	}
 	if ((shape->steps >> step->action & 1) == 0) {
 		char known[100] = "";
@@ -43,29 +43,29 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 				n += (size_t)snprintf(known + n, sizeof(known) - n, "%s`%s`", n == 0 ? "" : ", ", action_names[i]);
 			}
 		}
-		return fault_refuse("action", param, error, "`%s` is not supported by this protocol, which supports only %s%s",
+		return param_refuse("action", param, error, "`%s` is not supported by this protocol, which supports only %s%s",
 			action_names[step->action], known,
 			step->action == STEP_CHANGE_MEMBERSHIP
 				? ": add `membership: steps`, unless the protocol is an external program"
 				: "");
 	}
 	if (step->to >= (int64_t)shape->n_validators) {
-		return fault_refuse("to", param, error, "must be a validator's number, 0 to %u, got %lld",
+		return param_refuse("to", param, error, "must be a validator's number, 0 to %u, got %lld",
 			shape->n_validators - 1, (long long)step->to);
 	}
 	if (step->to != -1 && step->action != STEP_TRANSFER) {
-		return fault_refuse("to", param, error, "needs action: transfer");
+		return param_refuse("to", param, error, "needs action: transfer");
 	}
 	if (step->force && step->action != STEP_CAMPAIGN) {
-		return fault_refuse("force", param, error, "needs action: campaign");
+		return param_refuse("force", param, error, "needs action: campaign");
 	}
 	bool changes = step->action == STEP_CHANGE_MEMBERSHIP;
 	if (changes ? step->members.n == 0 : step->members.given) {
-		return fault_refuse("members", param, error,
+		return param_refuse("members", param, error,
 			changes ? "must name the new voters, such as [0, 1, 2]" : "needs action: change-membership");
 	}
 	if (step->learners.leader || (step->learners.given && !changes)) {
-		return fault_refuse("learners", param, error,
+		return param_refuse("learners", param, error,
 			changes ? "must be a list of validators such as [3]" : "needs action: change-membership");
 	}
 	return true;

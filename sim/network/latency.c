@@ -2,11 +2,11 @@
 #include "engine/builtin.h"
 
 #include "base/facts.h"
+#include "base/param_refuse.h"
 #include "latency_vector.h"
 #include "sim/delay.h"
 #include "sim/real.h"
 
-#include <stdio.h>
 #include <string.h>
 
 struct constant {
@@ -55,10 +55,8 @@ static bool uniform_finish(void *settings, const struct shape *shape, const char
 {
 	const struct uniform *uniform = settings;
 	if (uniform->max_ns < uniform->min_ns) {
-		*param = "max";
-		snprintf(error, 256, "max must be at least min (%g ms), got %g ms", (double)uniform->min_ns / 1e6,
-			(double)uniform->max_ns / 1e6);
-		return false;
+		return param_refuse("max", param, error, "max must be at least min (%g ms), got %g ms",
+			(double)uniform->min_ns / 1e6, (double)uniform->max_ns / 1e6);
 	}
 	return true;
 }

@@ -2,6 +2,7 @@
  * world's links have both directions, and an exchange uses only those that are arcs. */
 #include "topology_inner.h"
 
+#include "base/param_refuse.h"
 #include "base/sort_order.h"
 #include "tables/network_tables.h"
 
@@ -271,10 +272,9 @@ static bool matrix_finish(void *settings, const struct shape *shape, const char 
 	}
 	list->is_directed = true;
 	if (last + 1 != shape->n_validators) {
-		*param = "file";
-		snprintf(error, 256, "has entries for %.0f validators, but the scenario has %u: set `validators`", last + 1,
+		return param_refuse("file", param, error,
+			"has entries for %.0f validators, but the scenario has %u: set `validators`", last + 1,
 			shape->n_validators);
-		return false;
 	}
 	return edge_list_finish(settings, shape, param, error);
 }

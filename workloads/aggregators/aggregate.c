@@ -1,5 +1,6 @@
 /* The registry of aggregators, and the parameters common to all of them. */
 #include "row_kernels.h"
+#include "base/param_refuse.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -13,14 +14,12 @@ bool aggregator_finish(void *settings, const struct shape *shape, const char **p
 		common->n_faulty = (n - 1) / 3;
 	}
 	if (common->n_faulty == FAULTY_ATTACKERS) {
-		*param = "faulty";
-		snprintf(error, 256, "can be `attackers` only in the `aggregator` of a scenario: write a number");
-		return false;
+		return param_refuse(
+			"faulty", param, error, "can be `attackers` only in the `aggregator` of a scenario: write a number");
 	}
 	if (common->n_faulty < 0 || 2 * common->n_faulty >= n) {
-		*param = "faulty";
-		snprintf(error, 256, "must be below half of the %" PRId64 " participants, got %" PRId64, n, common->n_faulty);
-		return false;
+		return param_refuse("faulty", param, error, "must be below half of the %" PRId64 " participants, got %" PRId64,
+			n, common->n_faulty);
 	}
 	return true;
 }

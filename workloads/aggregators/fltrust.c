@@ -2,10 +2,10 @@
  * trusted data. For `synod eval`, it is one of the given rows. */
 #include "rows.h"
 
+#include "base/param_refuse.h"
 #include "workloads/rule_context.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
 struct trust_settings {
@@ -69,10 +69,8 @@ static bool trust_finish(void *settings, const struct shape *shape, const char *
 {
 	const struct trust_settings *own = settings;
 	if (own->trusted >= shape->n_validators) {
-		*param = "trusted";
-		snprintf(error, 256, "must be the index (from 0) of one of the %u rows, got %" PRId64, shape->n_validators,
-			own->trusted);
-		return false;
+		return param_refuse("trusted", param, error, "must be the index (from 0) of one of the %u rows, got %" PRId64,
+			shape->n_validators, own->trusted);
 	}
 	return true;
 }

@@ -1,10 +1,10 @@
 /* Krum, multi-Krum and Bulyan: rules that select the rows closest to their nearest neighbours. */
 #include "krum.h"
 #include "row_kernels.h"
+#include "base/param_refuse.h"
 
 #include <inttypes.h>
 #include <math.h>
-#include <stdio.h>
 #include <string.h>
 
 /* The distances of each row to the remaining rows. They are sorted once, for repeated selections. */
@@ -245,10 +245,8 @@ static bool multi_krum_finish(void *settings, const struct shape *shape, const c
 		return false;
 	}
 	if (own->m > shape->n_validators) {
-		*param = "m";
-		snprintf(
-			error, 256, "must be at most the number of predictions, %u, got %" PRId64, shape->n_validators, own->m);
-		return false;
+		return param_refuse("m", param, error, "must be at most the number of predictions, %u, got %" PRId64,
+			shape->n_validators, own->m);
 	}
 	return true;
 }

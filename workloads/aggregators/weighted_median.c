@@ -1,8 +1,7 @@
 /* `weighted-median`: by coordinate, the value with at most half of the weight on either side. A weight is the sender's
  * stake times the score. */
 #include "rows.h"
-
-#include <stdio.h>
+#include "base/param_refuse.h"
 
 #define ROUNDING 1e-12 /* relative: the stakes 0.1 and 0.2 balance the stake 0.3 */
 
@@ -53,9 +52,8 @@ bool aggregator_finish_by_sender(void *settings, const struct shape *shape, cons
 	const struct aggregator_common *common = settings;
 	for (int chain = common->before; chain != MIXING_NONE; chain = mixing_rest(chain)) {
 		if (mixing_first(chain) == MIXING_BUCKETING) {
-			*param = "before";
-			snprintf(error, 256, "cannot be bucketing, since this aggregator needs the sender of each prediction");
-			return false;
+			return param_refuse("before", param, error,
+				"cannot be bucketing, since this aggregator needs the sender of each prediction");
 		}
 	}
 	return aggregator_finish(settings, shape, param, error);

@@ -5,9 +5,9 @@
  * the same kind then differ. If all members have a gradient, the ensemble has one: the mean of theirs, or for the
  * median that of the members in the middle. */
 #include "predictors.h"
+#include "base/param_refuse.h"
 
 #include <math.h>
-#include <stdio.h>
 #include <string.h>
 
 #define MEMBERS_MAX 64
@@ -157,9 +157,7 @@ static bool ensemble_finish(void *settings, const struct shape *shape, const cha
 {
 	const struct ensemble_settings *own = settings;
 	if (own->of.n == 0 || own->of.n > MEMBERS_MAX) {
-		*param = "of";
-		snprintf(error, 256, "must name 1 to %d predictors, such as [linear, mlp, gp]", MEMBERS_MAX);
-		return false;
+		return param_refuse("of", param, error, "must name 1 to %d predictors, such as [linear, mlp, gp]", MEMBERS_MAX);
 	}
 	return predictor_finish(settings, shape, param, error);
 }

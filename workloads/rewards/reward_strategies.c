@@ -1,11 +1,11 @@
 /* Reward strategies. Each is a formula on integers that divides a pool; every term is rounded down. */
 #include "treasury_params.h"
 
+#include "base/param_refuse.h"
 #include "base/sort_order.h"
 #include "scripts/rule_script.h"
 #include "workloads/builtin.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 /* The part of a merit that a term uses. */
@@ -146,9 +146,8 @@ bool strategy_finish(void *given, const struct shape *shape, const char **param,
 {
 	const struct treasury_settings *settings = given;
 	if (settings->pool > settings->funds || settings->stake > settings->funds) {
-		*param = settings->pool > settings->funds ? "pool" : "stake";
-		snprintf(error, 256, "must be at most the accounts' initial balance (`funds`): else no rewards can be paid");
-		return false;
+		return param_refuse(settings->pool > settings->funds ? "pool" : "stake", param, error,
+			"must be at most the accounts' initial balance (`funds`): else no rewards can be paid");
 	}
 	return treasury_finish(given, shape, param, error);
 }

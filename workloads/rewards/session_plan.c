@@ -3,6 +3,7 @@
 #include "session_plan.h"
 
 #include "base/list_search.h"
+#include "base/param_refuse.h"
 #include "base/quantity.h"
 
 #include <stdio.h>
@@ -101,37 +102,31 @@ bool sessions_check(const struct treasury_settings *settings, const char **param
 		{"plan.members", plan->members.n}, {"plan.trainings", plan->trainings.n}};
 	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++) {
 		if (lists[i].n != 0 && lists[i].n != (size_t)settings->sessions) {
-			*param = lists[i].name;
-			snprintf(error, 256, "must have an entry for each of the %lld `sessions`, but has %zu",
-				(long long)settings->sessions, lists[i].n);
-			return false;
+			return param_refuse(lists[i].name, param, error,
+				"must have an entry for each of the %lld `sessions`, but has %zu", (long long)settings->sessions,
+				lists[i].n);
 		}
 	}
 	for (size_t i = 0; i < plan->begins.n + plan->epochs.n; i++) {
 		bool begin = i < plan->begins.n;
 		double number = begin ? plan->begins.numbers[i] : plan->epochs.numbers[i - plan->begins.n];
 		if (number != (double)(int64_t)number || (!begin && number < 1)) {
-			*param = begin ? "plan.begins" : "plan.epochs";
-			snprintf(error, 256, "must count epochs in whole numbers%s, got %g", begin ? "" : " from 1", number);
-			return false;
+			return param_refuse(begin ? "plan.begins" : "plan.epochs", param, error,
+				"must count epochs in whole numbers%s, got %g", begin ? "" : " from 1", number);
 		}
 	}
 	if (plan->trainings.n > 0 && settings->data != NULL) {
-		*param = "plan.trainings";
-		snprintf(error, 256,
+		return param_refuse("plan.trainings", param, error,
 			"has no effect if `data` is set, because that file replaces the run's contributions: remove one of the two keys");
-		return false;
 	}
 	if (plan->begins.n > SESSIONS_OVERLAP_MAX) {
-		*param = "plan.begins";
-		snprintf(error, 256, "must have at most %d sessions, got %zu", SESSIONS_OVERLAP_MAX, plan->begins.n);
-		return false;
+		return param_refuse("plan.begins", param, error, "must have at most %d sessions, got %zu", SESSIONS_OVERLAP_MAX,
+			plan->begins.n);
 	}
 	for (size_t i = 0; i < plan->members.n; i++) {
 		if (plan->members.groups[i].n == 0) {
-			*param = "plan.members";
-			snprintf(error, 256, "must have at least one validator for each session, but session %zu has none", i);
-			return false;
+			return param_refuse("plan.members", param, error,
+				"must have at least one validator for each session, but session %zu has none", i);
 		}
 	}
 	for (uint64_t i = 0; i < plan->pools.n; i++) {

@@ -2,6 +2,7 @@
 #include "session_plan.h"
 #include "treasury_params.h"
 
+#include "base/param_refuse.h"
 #include "tables/take_columns.h"
 
 #include <math.h>
@@ -36,9 +37,8 @@ bool treasury_finish(void *given, const struct shape *shape, const char **param,
 {
 	struct treasury_settings *settings = given;
 	if (settings->data != NULL && settings->consistency == CONSISTENCY_SPREAD) {
-		*param = "consistency";
-		snprintf(error, 256, "must be `norm` if `data` is set: the file does not say how much the norms vary");
-		return false;
+		return param_refuse("consistency", param, error,
+			"must be `norm` if `data` is set: the file does not say how much the norms vary");
 	}
 	if (!sessions_check(settings, param, error)) {
 		return false;

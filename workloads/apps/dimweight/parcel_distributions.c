@@ -1,10 +1,10 @@
 /* The distributions of parcels: the fitted model, and three simple ones for comparison. */
 #include "parcel_distributions.h"
 
+#include "base/param_refuse.h"
 #include "sim/real.h"
 
 #include <math.h>
-#include <stdio.h>
 
 double parcel_ln_grams(const double ln[PARCEL_FEATURES])
 {
@@ -86,9 +86,8 @@ static bool uniform_finish(void *settings, const struct shape *shape, const char
 	const struct parcel_uniform *parcels = settings;
 	for (int i = 0; i < PARCEL_FEATURES; i++) {
 		if (parcels->max[i] < parcels->min[i]) {
-			*param = uniform_max_names[i];
-			snprintf(error, 256, "must be at least the lower limit, %g, got %g", parcels->min[i], parcels->max[i]);
-			return false;
+			return param_refuse(uniform_max_names[i], param, error, "must be at least the lower limit, %g, got %g",
+				parcels->min[i], parcels->max[i]);
 		}
 	}
 	return true;
@@ -201,9 +200,8 @@ static bool normal_finish(void *settings, const struct shape *shape, const char 
 	for (int i = 0; i < PARCEL_FEATURES; i++) {
 		double least = i == PARCEL_DENSITY ? parcels->density_min : parcels->side_min;
 		if (parcels->mean[i] < least) {
-			*param = normal_mean_names[i];
-			snprintf(error, 256, "must be at least the minimum, %g, got %g", least, parcels->mean[i]);
-			return false;
+			return param_refuse(normal_mean_names[i], param, error, "must be at least the minimum, %g, got %g", least,
+				parcels->mean[i]);
 		}
 	}
 	return true;

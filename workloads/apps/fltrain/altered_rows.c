@@ -2,6 +2,7 @@
 #include "external_model.h"
 #include "session_state.h"
 
+#include "base/param_refuse.h"
 #include "sim/real.h"
 
 #include <math.h>
@@ -36,11 +37,9 @@ bool backdoor_fits_training(const struct backdoor *backdoor, const void *setting
 		return false;
 	}
 	if (names.n == 0) {
-		*param = NULL;
-		snprintf(error, 256,
+		return param_refuse(NULL, param, error,
 			"the trigger of the backdoor is missing: add `features` with headings or numbers from 0, such as [0, 1], "
 			"and their value `trigger`");
-		return false;
 	}
 	for (size_t i = 0; i < names.n; i++) {
 		uint32_t feature = 0;

@@ -9,6 +9,7 @@
 #include "kpi_value.h"
 #include "nodes.h"
 
+#include "base/param_refuse.h"
 #include "sim/real.h"
 #include "workloads/outside.h"
 
@@ -161,10 +162,8 @@ bool committee_finish(struct fltrain *settings, uint32_t n_validators, const cha
 	const uint32_t n_trainers = n_validators - (uint32_t)own->size;
 	const bool is_stated = !settings->common.auto_quorum && settings->share.used == 0;
 	if (is_stated && *quorum > n_trainers && *quorum != n_validators) {
-		*param = "quorum";
-		snprintf(error, 256, "must be `n` or at most %u, since the committee does not train, got %" PRId64, n_trainers,
-			*quorum);
-		return false;
+		return param_refuse("quorum", param, error,
+			"must be `n` or at most %u, since the committee does not train, got %" PRId64, n_trainers, *quorum);
 	}
 	*quorum = settings->common.auto_quorum ? default_quorum(settings, n_validators)
 										   : quorum_of_session(&settings->common, settings->share.used, n_trainers);

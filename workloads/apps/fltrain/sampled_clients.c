@@ -3,13 +3,13 @@
 #include "kpi_value.h"
 #include "parallel_sessions.h"
 
+#include "base/param_refuse.h"
 #include "base/sort_order.h"
 #include "sim/delay.h"
 #include "sim/real.h"
 #include "workloads/rule_calls.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 #define COHORT_STREAM (UINT64_C(1) << 48)  /* plus the round; data.c has the low numbers of RANDOM_SHARDS */
@@ -20,22 +20,17 @@ bool sampling_finish(struct fltrain *settings, const char **param, char error[25
 {
 	settings->answers.may_fail = settings->answers.dropout > 0 || delay_p999_ns(&settings->answers.time) > 0;
 	if (settings->cohort > settings->population) {
-		*param = "cohort";
-		snprintf(error, 256, "must be at most the `population` of %" PRId64 " clients, got %" PRId64,
-			settings->population, settings->cohort);
-		return false;
+		return param_refuse("cohort", param, error,
+			"must be at most the `population` of %" PRId64 " clients, got %" PRId64, settings->population,
+			settings->cohort);
 	}
 	if (settings->common.quorum != PARAM_AUTO_VALUE) { /* `n` would mean the validators */
-		*param = "quorum";
-		snprintf(error, 256,
+		return param_refuse("quorum", param, error,
 			"cannot be used with `population`: remove it, so that a round waits for its whole cohort, or write `quorum_share`");
-		return false;
 	}
 	if (settings->sessions > 1 || settings->plan.members.n > 0) {
-		*param = settings->sessions > 1 ? "sessions" : "plan.members";
-		snprintf(error, 256,
+		return param_refuse(settings->sessions > 1 ? "sessions" : "plan.members", param, error,
 			"cannot be used with `population`, whose clients all train one model: remove one of the two keys");
-		return false;
 	}
 	return true;
 }

@@ -4,6 +4,7 @@
 
 #include "item_params.h"
 
+#include "base/param_refuse.h"
 #include "sim/real.h"
 #include "workloads/economy.h"
 #include "workloads/outside.h"
@@ -32,29 +33,22 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 		return false;
 	}
 	if (jobs->common.validation != VALIDATION_OFF) {
-		*param = "validation";
-		snprintf(error, 256,
+		return param_refuse("validation", param, error,
 			"must be off for `jobs`: every validator rates a job's result, so there is no proposed value to vote on");
-		return false;
 	}
 	if (jobs->verify == VERIFY_COPIES && jobs->workers < jobs->copies) {
-		*param = "copies";
-		snprintf(error, 256, "must be at most `workers`, %lld, got %lld: each copy needs its own worker",
-			(long long)jobs->workers, (long long)jobs->copies);
-		return false;
+		return param_refuse("copies", param, error,
+			"must be at most `workers`, %lld, got %lld: each copy needs its own worker", (long long)jobs->workers,
+			(long long)jobs->copies);
 	}
 	if ((jobs->verify == VERIFY_SPOT_CHECK || jobs->verify == VERIFY_CHALLENGE) && jobs->rate_others &&
 		shape->n_validators == 1) {
-		*param = "verify";
-		snprintf(error, 256,
+		return param_refuse("verify", param, error,
 			"needs at least two validators, because with `rate_others` a validator may not check its own workers");
-		return false;
 	}
 	if (jobs->capable > jobs->capabilities) {
-		*param = "capable";
-		snprintf(error, 256, "must be at most `capabilities`, %lld, got %lld", (long long)jobs->capabilities,
-			(long long)jobs->capable);
-		return false;
+		return param_refuse("capable", param, error, "must be at most `capabilities`, %lld, got %lld",
+			(long long)jobs->capabilities, (long long)jobs->capable);
 	}
 	return machines_finish(jobs, param, error);
 }

@@ -1,9 +1,9 @@
 /* Workers' machines and what jobs need: processors, memory and graphics memory. The three numbers are packed into one, so
  * that the contract stores and compares them like other capabilities. */
 #include "jobs.h"
+#include "base/param_refuse.h"
 
 #include <math.h>
-#include <stdio.h>
 
 #define BITS 21
 #define FIELD ((INT64_C(1) << BITS) - 1)
@@ -60,11 +60,9 @@ static bool is_even(
 		{"needs.processors", "needs.memory", "needs.graphics"}};
 	for (size_t k = 0; k < MACHINE_PARTS; k++) {
 		if (lists[k].n != 0 && lists[k].n != n_kinds(lists)) {
-			*param = paths[section[0] == 'n'][k];
-			snprintf(error, 256,
+			return param_refuse(paths[section[0] == 'n'][k], param, error,
 				"has %zu numbers, but another list in `%s` has %zu: the lists must be equally long, with one number for each kind of machine or job",
 				lists[k].n, section, n_kinds(lists));
-			return false;
 		}
 	}
 	return true;
@@ -82,12 +80,10 @@ bool machines_finish(const struct jobs *settings, const char **param, char error
 			k++;
 		}
 		if (k == n) {
-			*param = "needs";
-			snprintf(error, 256,
+			return param_refuse("needs", param, error,
 				"asks too much: jobs of kind %zu need %lld CPUs, %lld GiB of memory and %lld GiB of graphics memory, "
 				"which no kind of `machines` has",
 				i + 1, (long long)(needs & FIELD), (long long)(needs >> BITS & FIELD), (long long)(needs >> 2 * BITS));
-			return false;
 		}
 	}
 	return true;

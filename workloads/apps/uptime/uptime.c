@@ -3,13 +3,13 @@
 #include "kpi_value.h"
 
 #include "item_params.h"
+#include "base/param_refuse.h"
 #include "scorers/forest_table.h"
 
 #include "sim/real.h"
 #include "workloads/outside.h"
 
 #include <math.h>
-#include <stdio.h>
 
 static bool finish(void *settings, const struct shape *shape, const char **param, char error[256])
 {
@@ -18,20 +18,16 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 		return false;
 	}
 	if (uptime->common.validation != VALIDATION_OFF) {
-		*param = "validation";
-		snprintf(error, 256, "must be off: validators vote on a website's status and do not estimate it");
-		return false;
+		return param_refuse(
+			"validation", param, error, "must be off: validators vote on a website's status and do not estimate it");
 	}
 	if (uptime->profiles.n == 0) {
-		*param = "profiles";
-		snprintf(error, 256, "must name at least one of good, ok and noisy");
-		return false;
+		return param_refuse("profiles", param, error, "must name at least one of good, ok and noisy");
 	}
 	for (size_t i = 0; uptime->data == NULL && i < uptime->profiles.n && i < shape->n_validators; i++) {
 		if (uptime_profile_named(uptime->profiles.names[i]) == NULL) {
-			*param = "profiles";
-			snprintf(error, 256, "must name only good, ok and noisy, but entry %zu is another word", i + 1);
-			return false;
+			return param_refuse(
+				"profiles", param, error, "must name only good, ok and noisy, but entry %zu is another word", i + 1);
 		}
 	}
 	if (uptime->data != NULL && !recorded_check_columns(uptime, shape->n_validators, error)) {
