@@ -13,6 +13,7 @@
  * Source: the problem, for federated learning: [lin2019]. */
 #include "common.h"
 #include "precise_craft.h"
+#include "base/sums.h"
 
 #include <math.h>
 #include <string.h>
@@ -48,15 +49,6 @@ static uint32_t farthest_row(const struct craft_view *view)
 }
 
 #ifndef SINGLE_PRECISION
-static double product(const double *a, const double *b, uint32_t dims)
-{
-	double sum = 0;
-	for (uint32_t k = 0; k < dims; k++) {
-		sum += a[k] * b[k];
-	}
-	return sum;
-}
-
 static void normalise(double *row, uint32_t dims)
 {
 	double length = sqrt(craft_length2(row, dims));
@@ -69,11 +61,11 @@ static void normalise(double *row, uint32_t dims)
 static void turn_direction(struct warmup *learned, const struct craft_view *view, double *turned)
 {
 	uint32_t dims = view->dims;
-	double centre = product(learned->mean, learned->direction, dims);
+	double centre = sum_of_products(learned->mean, learned->direction, dims);
 	memset(turned, 0, dims * sizeof(*turned));
 	for (uint32_t i = 0; i < view->n_honest; i++) {
 		const double *row = craft_row(view->honest, i, dims);
-		double along = product(row, learned->direction, dims) - centre;
+		double along = sum_of_products(row, learned->direction, dims) - centre;
 		for (uint32_t k = 0; k < dims; k++) {
 			turned[k] += along * (row[k] - learned->mean[k]);
 		}
@@ -108,7 +100,7 @@ static void warm_up(struct warmup *learned, const struct craft_view *view, struc
 		for (uint32_t k = 0; k < dims; k++) {
 			sum[k] += craft_row(view->honest, i, dims)[k];
 		}
-		double reach = fabs(product(sum, learned->direction, dims));
+		double reach = fabs(sum_of_products(sum, learned->direction, dims));
 		if (reach > most) {
 			most = reach;
 			learned->victim = i;

@@ -1,6 +1,7 @@
 #include "input_gradient.h"
 
 #include "base/memory.h"
+#include "base/sums.h"
 #include "workloads/external_predictor.h"
 #include "workloads/items.h"
 
@@ -85,10 +86,7 @@ void gradient_project(const struct attack_view *view, enum norm norm, double eps
 void gradient_step(const struct attack_view *view, const double *slope, enum norm norm, double length, double *point)
 {
 	uint32_t n = view->model->workload->n_features;
-	double square_sum = 0;
-	for (uint32_t i = 0; i < n; i++) {
-		square_sum += slope[i] * slope[i];
-	}
+	const double square_sum = sum_of_products(slope, slope, n);
 	double slope_length = sqrt(square_sum);
 	for (uint32_t i = 0; i < n; i++) {
 		double way = (slope[i] > 0) - (slope[i] < 0);

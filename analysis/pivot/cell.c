@@ -3,6 +3,7 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
+#include "base/sums.h"
 #include "runs/labels.h"
 #include "statistics/estimates.h"
 #include "statistics/tests.h"
@@ -25,10 +26,7 @@ bool are_constant(const double *values, size_t n)
 double mean_of(const double *values, size_t n, bool plain_sum)
 {
 	assert(n > 0);
-	double sum = 0;
-	for (size_t i = 0; i < n; i++) {
-		sum += values[i];
-	}
+	const double sum = sum_of_values(values, n);
 	return plain_sum || isinf(sum) ? sum / (double)n : gsl_stats_mean(values, 1, n);
 }
 

@@ -1,6 +1,7 @@
 #include "sobol_indices.h"
 
 #include "base/memory.h"
+#include "base/sums.h"
 
 #include <assert.h>
 #include <gsl/gsl_cdf.h>
@@ -35,15 +36,6 @@ struct expansion {
 	double projections[TERMS_MAX]; /* of the responses on Q */
 	double *residuals;
 };
-
-static double dot(const double *x, const double *y, size_t n)
-{
-	double sum = 0;
-	for (size_t i = 0; i < n; i++) {
-		sum += x[i] * y[i];
-	}
-	return sum;
-}
 
 static void subtract(double *x, double factor, const double *y, size_t n)
 {
@@ -93,9 +85,9 @@ static void make_polynomials(struct expansion *fit, size_t input, const size_t *
 		}
 		for (size_t lower = 0; lower < degree; lower++) {
 			const double *other = polynomial(fit, input, lower);
-			subtract(own, dot(own, other, n) / (double)n, other, n);
+			subtract(own, sum_of_products(own, other, n) / (double)n, other, n);
 		}
-		double size = sqrt(dot(own, own, n) / (double)n);
+		double size = sqrt(sum_of_products(own, own, n) / (double)n);
 		for (size_t i = 0; i < n; i++) {
 			own[i] /= size;
 		}
@@ -113,18 +105,18 @@ static bool add_term(struct expansion *fit, struct term term, double needed)
 		q[i] = a[i] * b[i];
 	}
 	for (size_t k = 0; k < m; k++) {
-		fit->r[k][m] = dot(q, fit->q + k * n, n);
+		fit->r[k][m] = sum_of_products(q, fit->q + k * n, n);
 		subtract(q, fit->r[k][m], fit->q + k * n, n);
 	}
-	fit->r[m][m] = sqrt(dot(q, q, n));
+	fit->r[m][m] = sqrt(sum_of_products(q, q, n));
 	if (!(fit->r[m][m] > .1 * sqrt((double)n))) {
 		return false; /* the other terms almost determine it */
 	}
 	for (size_t i = 0; i < n; i++) {
 		q[i] /= fit->r[m][m];
 	}
-	double projection = dot(q, fit->residuals, n), gain = projection * projection;
-	if (gain * (double)(n - m - 1) < needed * (dot(fit->residuals, fit->residuals, n) - gain)) {
+	double projection = sum_of_products(q, fit->residuals, n), gain = projection * projection;
+	if (gain * (double)(n - m - 1) < needed * (sum_of_products(fit->residuals, fit->residuals, n) - gain)) {
 		return false;
 	}
 	subtract(fit->residuals, projection, q, n);
@@ -176,14 +168,14 @@ static struct choice choose_term(const struct expansion *fit)
 static void choose_terms(struct expansion *fit)
 {
 	add_term(fit, (struct term){0, 0, 0, 0}, 0);
-	double total = dot(fit->residuals, fit->residuals, fit->n);
+	double total = sum_of_products(fit->residuals, fit->residuals, fit->n);
 	for (size_t a = 0; a < fit->n_inputs; a++) {
 		if (fit->degrees[a] > 0) {
 			add_term(fit, (struct term){a, 1, a, 0}, 0);
 		}
 	}
 	while (fit->n_terms < TERMS_MAX && fit->n_terms < fit->n / 2 &&
-		dot(fit->residuals, fit->residuals, fit->n) > 1e-6 * total) {
+		sum_of_products(fit->residuals, fit->residuals, fit->n) > 1e-6 * total) {
 		struct choice choice = choose_term(fit);
 		if (choice.score == 0 || !add_term(fit, choice.term, 2 * log((double)choice.n_seen) + 2)) {
 			break;
@@ -241,7 +233,7 @@ static void resample(const struct expansion *fit, gsl_rng *random, double *noise
 		rest += (double)(bits & 2) * noise[i] * noise[i] / (double)fit->n;
 	}
 	for (size_t m = 0; m < fit->n_terms; m++) {
-		coefficients[m] = fit->projections[m] + dot(fit->q + m * fit->n, noise, fit->n);
+		coefficients[m] = fit->projections[m] + sum_of_products(fit->q + m * fit->n, noise, fit->n);
 	}
 	solve(fit, coefficients);
 	share_out(fit, coefficients, rest, shares, RESAMPLES);
@@ -297,7 +289,7 @@ static struct sobol_indices estimate(const struct expansion *fit)
 	double coefficients[TERMS_MAX], shares[2 * SOBOL_INPUTS_MAX] = {0};
 	memcpy(coefficients, fit->projections, sizeof(coefficients));
 	solve(fit, coefficients);
-	double rest = dot(fit->residuals, fit->residuals, fit->n) / (double)fit->n;
+	double rest = sum_of_products(fit->residuals, fit->residuals, fit->n) / (double)fit->n;
 	struct sobol_indices indices = {.unexplained = share_out(fit, coefficients, rest, shares, 1)};
 	double *resampled = memory_zeroed(2 * k * RESAMPLES + fit->n, sizeof(*resampled));
 	gsl_rng *random = must(gsl_rng_alloc(gsl_rng_mt19937));

@@ -7,6 +7,7 @@
 #include "rows.h"
 
 #include "base/sort_order.h"
+#include "base/sums.h"
 #include "sim/real.h"
 #include "sim/script.h"
 
@@ -126,10 +127,7 @@ static void count_votes(const struct crowd *crowd)
 		crowd->truths[label->item * n + label->class]++;
 	}
 	for (double *own = crowd->truths; own < crowd->truths + crowd->n_items * n; own += n) {
-		double total = 0;
-		for (size_t c = 0; c < n; c++) {
-			total += own[c];
-		}
+		const double total = sum_of_values(own, n);
 		for (size_t c = 0; c < n; c++) {
 			own[c] = total > 0 ? own[c] / total : 1 / (double)n;
 		}

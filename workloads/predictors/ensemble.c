@@ -6,6 +6,7 @@
  * median that of the members in the middle. */
 #include "predictors.h"
 #include "base/param_refuse.h"
+#include "base/sums.h"
 
 #include <math.h>
 #include <string.h>
@@ -93,16 +94,13 @@ static void ask(const struct ensemble_model *ensemble, const double *x, double *
 static double ensemble_output(const void *model, const double *x)
 {
 	const struct ensemble_model *ensemble = model;
-	double outputs[MEMBERS_MAX], sum = 0;
+	double outputs[MEMBERS_MAX];
 	uint32_t order[MEMBERS_MAX], n = ensemble->n;
 	ask(ensemble, x, outputs, order);
 	if (ensemble->combine == COMBINE_MEDIAN) {
 		return (outputs[order[(n - 1) / 2]] + outputs[order[n / 2]]) / 2;
 	}
-	for (uint32_t i = 0; i < n; i++) {
-		sum += outputs[i];
-	}
-	return sum / n;
+	return mean_of_values(outputs, n);
 }
 
 static bool ensemble_has_gradient(const void *model)

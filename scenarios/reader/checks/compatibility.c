@@ -4,6 +4,7 @@
 
 #include "attacks/choose.h"
 #include "base/list_search.h"
+#include "base/sums.h"
 #include "protocols/questions.h"
 #include "scenarios/population.h"
 #include "workloads/items.h"
@@ -217,10 +218,7 @@ static bool check_drift(struct reader *reader, const struct tree *root, const st
 static bool check_stakes(struct reader *reader, const struct tree *root, const struct scenario *scenario)
 {
 	const struct number_list *stakes = &scenario->stakes;
-	double total = 0;
-	for (size_t i = 0; i < stakes->n; i++) {
-		total += stakes->numbers[i];
-	}
+	const double total = sum_of_values(stakes->numbers, stakes->n);
 	if (stakes->n > 0 && reader->n_validators > 0 && stakes->n != reader->n_validators) {
 		return refuse_at(
 			reader, root, "stakes", "stakes: has %zu values for %u validators", stakes->n, reader->n_validators);

@@ -3,6 +3,7 @@
 #include "session_state.h"
 
 #include "base/param_refuse.h"
+#include "base/sums.h"
 #include "sim/real.h"
 
 #include <math.h>
@@ -182,10 +183,7 @@ double trigger_success(const struct trigger *trigger, const struct shape_of_mode
 /* Moves a row by epsilon along its slope, or along the signs of the slope. Source: [goodfellow2015], section 4. */
 static void move_row(double *row, const double *slope, uint32_t n, const struct alteration *alteration)
 {
-	double squares = 0;
-	for (uint32_t k = 0; k < n; k++) {
-		squares += slope[k] * slope[k];
-	}
+	const double squares = sum_of_products(slope, slope, n);
 	for (uint32_t k = 0; k < n && squares > 0; k++) {
 		const double way = alteration->euclidean ? slope[k] / sqrt(squares) : (slope[k] > 0) - (slope[k] < 0);
 		row[k] += alteration->epsilon * way;

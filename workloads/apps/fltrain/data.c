@@ -1,4 +1,5 @@
 #include "base/sort_order.h"
+#include "base/sums.h"
 #include "tables/cells.h"
 #include "class_labels.h"
 #include "data.h"
@@ -233,11 +234,7 @@ static double scaled_cell(const struct data *data, size_t row, uint32_t k)
 
 static double mean_product(const double *a, const double *b, size_t n)
 {
-	double sum = 0;
-	for (size_t i = 0; i < n; i++) {
-		sum += a[i] * b[i];
-	}
-	return sum / (double)n;
+	return sum_of_products(a, b, n) / (double)n;
 }
 
 /* The modified Gram-Schmidt process over the file's rows. A feature that only repeats earlier ones becomes 0.

@@ -9,6 +9,7 @@
 #include "readings.h"
 
 #include "base/sort_order.h"
+#include "base/sums.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -19,15 +20,6 @@
 static uint32_t dims(const void *settings)
 {
 	return data_of(settings)->dims;
-}
-
-static double mean(const double *row, uint32_t n)
-{
-	double sum = 0;
-	for (uint32_t k = 0; k < n; k++) {
-		sum += row[k];
-	}
-	return sum / n;
 }
 
 struct joining {
@@ -222,7 +214,7 @@ bool vectors_join(struct table_reader *reader)
 			reader, "vector", "must divide the %zu rows of the table, got %lld", data->n_rows, (long long)wanted);
 	}
 	data->app.dims = dims;
-	data->app.summary = mean;
+	data->app.summary = mean_of_values;
 	return join(reader, (uint32_t)wanted);
 }
 
