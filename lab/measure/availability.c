@@ -4,6 +4,7 @@
  * allowance counts, so that the KPI has no cliff. */
 #include "availability.h"
 
+#include "base/time_order.h"
 #include "clients/item_arrivals.h"
 #include "kpis.h"
 #include "measure.h"
@@ -28,16 +29,6 @@ struct availability {
 	sim_time longest_unwatched; /* the longest time after the start of a fault in which no request tested the service */
 	sim_time down;              /* the sum of the outages that have ended */
 };
-
-static sim_time earlier(sim_time a, sim_time b)
-{
-	return a < b ? a : b;
-}
-
-static sim_time later(sim_time a, sim_time b)
-{
-	return a > b ? a : b;
-}
 
 void availability_start(struct lab *lab)
 {
