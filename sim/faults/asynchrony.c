@@ -148,11 +148,7 @@ static void change(struct world *world, void *context, bool begins)
 	state->open = begins;
 	release(state);
 	for (uint32_t i = 0; i < world->n_validators; i++) {
-		if (begins) {
-			world_shape(world, i);
-		} else {
-			world_unshape(world, i);
-		}
+		fault_shape(world, i, begins);
 	}
 }
 

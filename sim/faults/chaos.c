@@ -451,11 +451,7 @@ static void change(struct world *world, void *context, bool begins)
 		hide_at_first(chaos);
 	}
 	for (uint32_t i = 0; i < world->n_nodes; i++) {
-		if (begins) {
-			world_shape(world, i);
-		} else {
-			world_unshape(world, i);
-		}
+		fault_shape(world, i, begins);
 	}
 }
 

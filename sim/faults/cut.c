@@ -150,11 +150,7 @@ static void view_change(struct world *world, void *state, bool begins)
 {
 	((struct view_partition *)state)->open = begins;
 	for (uint32_t i = 0; i < world->n_validators; i++) {
-		if (begins) {
-			world_shape(world, i);
-		} else {
-			world_unshape(world, i);
-		}
+		fault_shape(world, i, begins);
 	}
 }
 

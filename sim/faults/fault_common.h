@@ -95,6 +95,12 @@ void fault_window_schedule(struct world *world, const struct fault_window *windo
 /* Sets `bit` in the marks of all nodes that the list means at present. A list that is not given means all nodes. */
 void fault_mark(struct world *world, const struct node_list *list, uint8_t *marks, uint8_t bit);
 
+/* Calls world_shape for the node when a fault begins, and world_unshape when it ends. */
+static inline void fault_shape(struct world *world, uint32_t node, bool begins)
+{
+	(begins ? world_shape : world_unshape)(world, node);
+}
+
 /* Makes the key of the random numbers that a fault draws for copies. They do not depend on other events. */
 void fault_key(struct world *world, struct random_key *key, uint32_t index, uint32_t which);
 

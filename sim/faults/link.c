@@ -28,10 +28,8 @@ static void change(struct world *world, void *context, bool begins)
 	state->open = begins;
 	state->closed_at = begins ? 0 : world->now;
 	for (uint32_t i = 0; i < (state->clients ? world->n_nodes : world->n_validators); i++) {
-		if ((state->marks[i] & MARK_FROM) != 0 && begins) {
-			world_shape(world, i);
-		} else if ((state->marks[i] & MARK_FROM) != 0) {
-			world_unshape(world, i);
+		if ((state->marks[i] & MARK_FROM) != 0) {
+			fault_shape(world, i, begins);
 		}
 	}
 	fault_losses_change(world); /* updates the losses of `stabilise` */

@@ -566,10 +566,8 @@ static void change(struct world *world, void *context, bool begins)
 		const struct node_list *from = &state->settings->from;
 		/* Any validator may become the leader. */
 		bool meant = from->leader ? i < world->n_validators : means(world, from, i);
-		if (meant && begins) {
-			world_shape(world, i);
-		} else if (meant) {
-			world_unshape(world, i);
+		if (meant) {
+			fault_shape(world, i, begins);
 		}
 	}
 }
