@@ -1,6 +1,7 @@
 /* Describes violated invariants in sentences. */
 #include "show_row.h"
 
+#include "base/list_search.h"
 #include "base/text.h"
 #include "reader.h"
 
@@ -126,12 +127,7 @@ static const char *place_word(const char *invariant)
 	static const char *const words[][2] = {{"election-safety", "term"}, {"view-order", "view or term"},
 		{"slashing", "epoch"}, {"linearizability", "transaction"}, {"isolation", "item"}, {"liveness", NULL},
 		{"gossip", NULL}, {"lease", NULL}};
-	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
-		if (strcmp(words[i][0], invariant) == 0) {
-			return words[i][1];
-		}
-	}
-	return "instance";
+	return texts_look_up(words, sizeof(words) / sizeof(words[0]), invariant, "instance");
 }
 
 static void print_violation(struct results_file *file, const struct show_row *row, FILE *out)

@@ -1,5 +1,6 @@
 #include "tables/network_tables.h"
 
+#include "base/list_search.h"
 #include "base/unicode.h"
 #include "tables/take_columns.h"
 
@@ -133,12 +134,7 @@ static const char *place_of(const char *region)
 	static const char *const places[][2] = {{"use1", " (Virginia)"}, {"usw2", " (Oregon)"}, {"euw1", " (Ireland)"},
 		{"euc1", " (Frankfurt)"}, {"apne1", " (Tokyo)"}, {"apse1", " (Singapore)"}, {"apse2", " (Sydney)"},
 		{"sae1", " (Sao Paulo)"}};
-	for (size_t i = 0; i < sizeof(places) / sizeof(places[0]); i++) {
-		if (strcmp(places[i][0], region) == 0) {
-			return places[i][1];
-		}
-	}
-	return "";
+	return texts_look_up(places, sizeof(places) / sizeof(places[0]), region, "");
 }
 
 void region_refuse(const struct csv_table *matrix, const char *name, char error[256])

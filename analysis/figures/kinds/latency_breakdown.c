@@ -5,7 +5,6 @@
 
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #define PARTS_MAX 12
 #define BARS_MAX 24
@@ -33,12 +32,7 @@ static const char *explained(const char *part)
 		{"queue", "queue: CPUs, interfaces, faults"}, {"batching", "batching: wait for a proposal"},
 		{"leader", "leader: wait to become leader"}, {"timeout", "timeout: wait for a timer"},
 		{"order", "order: earlier instances, execution"}, {"storage", "storage: writes and computations"}};
-	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
-		if (strcmp(texts[i][0], part) == 0) {
-			return texts[i][1];
-		}
-	}
-	return part;
+	return texts_look_up(texts, sizeof(texts) / sizeof(texts[0]), part, part);
 }
 
 static size_t part_of(struct parts *parts, const char *name, const struct figure_job *job)

@@ -1,6 +1,7 @@
 /* limit: the runs of a search, with the limit of each setting. A search of the load shows the KPI against the throughput, and
  * any other search against its key. */
 #include "base/for_python.h"
+#include "base/list_search.h"
 #include "base/memory.h"
 #include "figures/figure_job.h"
 #include "statistics/search_limits.h"
@@ -263,12 +264,7 @@ static const char *title_words(const char *kpi)
 {
 	static const char *const words[][2] = {{"latency_p95_s", "latency (95th percentile)"},
 		{"latency_p99_s", "latency (99th percentile)"}, {"commit_p99_s", "time until n-f commit (99th percentile)"}};
-	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
-		if (strcmp(words[i][0], kpi) == 0) {
-			return words[i][1];
-		}
-	}
-	return NULL;
+	return texts_look_up(words, sizeof(words) / sizeof(words[0]), kpi, NULL);
 }
 
 /* "highest arrival rate with mean latency below 1 s", "most attackers with completed runs". */

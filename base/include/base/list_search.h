@@ -21,6 +21,18 @@ static inline bool texts_have(const char *const *texts, size_t n, const char *wa
 	return texts_find(texts, n, wanted) < n;
 }
 
+/* The second text of the first pair that begins with `wanted`, or `otherwise`. */
+static inline const char *texts_look_up(
+	const char *const pairs[][2], size_t n, const char *wanted, const char *otherwise)
+{
+	for (size_t i = 0; i < n; i++) {
+		if (strcmp(pairs[i][0], wanted) == 0) {
+			return pairs[i][1];
+		}
+	}
+	return otherwise;
+}
+
 static inline bool numbers_have(const uint32_t *numbers, size_t n, uint32_t wanted)
 {
 	size_t i = 0;
