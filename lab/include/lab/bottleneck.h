@@ -60,4 +60,8 @@ enum congestion run_congestion(const struct scenario *scenario, const struct run
  * another way? */
 bool run_has_coarse_bundles(const struct scenario *scenario, const struct run_summary *run);
 
+/* A leader sends each request to all other validators. If the answered requests alone fill its network interface in this way,
+ * the throughput is the capacity. In a DAG, the validators share this work. */
+bool fills_card_with_payload(const struct scenario *scenario, double served_per_s);
+
 #endif
