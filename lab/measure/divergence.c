@@ -59,16 +59,6 @@ static bool has_taken_part(const struct lab *lab, uint32_t validator)
 	return false;
 }
 
-/* Without a common log, one divergence does not cause the next. A validator that has missed an item's deadline is then down or
- * cut off, and leaving out only the items on which the others agree would inflate the KPI. */
-static bool is_awaited(const struct lab *lab, const struct lab_item *item)
-{
-	if (lab->protocol->ordered) {
-		return !item->diverged;
-	}
-	return sim_time_add(item->arrived, lab->common->deadline_ns) >= lab->world.now;
-}
-
 const bool *divergence_open_items(const struct lab *lab, struct arena *scratch)
 {
 	bool *is_open = arena_array(scratch, bool, lab->items->n + 1);
@@ -77,7 +67,9 @@ const bool *divergence_open_items(const struct lab *lab, struct arena *scratch)
 			continue;
 		}
 		for (uint64_t item = 0; item < lab->items->n; item++) {
-			is_open[item] |= !has_decided(lab, i, item) && is_awaited(lab, item_of(lab, item));
+			/* Without a common log, one divergence does not cause the next, so counting only these would inflate the KPI. */
+			const bool counts_anyway = item_of(lab, item)->diverged && lab->protocol->ordered;
+			is_open[item] |= !has_decided(lab, i, item) && !counts_anyway;
 		}
 	}
 	return is_open;
@@ -164,7 +156,7 @@ static const struct kpi kpis[] = {
 		.help =
 			"fraction of items on which honest replicas disagree, because two of them reached different "
 			"decisions. With the `requests` workload, it is the fraction of log positions. An item counts once it "
-			"has diverged, or once every replica that took part in a divergence has decided it. Without a common log, it counts once these replicas have decided it or its deadline has passed"},
+			"has diverged, or once every replica that took part in a divergence has decided it. Without a common log, only the second condition applies"},
 	{0},
 };
 
