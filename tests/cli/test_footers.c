@@ -264,7 +264,7 @@ TEST(a_constant_delay_is_named_if_waiting_clients_share_batches)
 	write_file("t.yaml",
 		"validators: 7\nprotocol: pbft\nnode: {like: server}\nworkload: requests\nsweep: {workload.clients: [1, 12]}\n");
 	expect("$SYNOD run t.yaml", 0, "`network.latency` is constant");
-	expect("$SYNOD run t.yaml --set node={} | grep 'is constant'", 1, NULL);
+	expect("$SYNOD run t.yaml --set node={} --set protocol.window=200 | grep 'is constant'", 1, NULL);
 }
 
 TEST(the_chosen_length_is_named_if_it_weighs_a_fault)
@@ -311,7 +311,8 @@ TEST(a_timer_that_repeats_in_vain_is_not_blamed)
 {
 	write_file("t.yaml", OPEN_LOAD "stop: {items: 60}\nattacks: [{kind: slow-primary, nodes: [0], delay: 400 ms}]\n");
 	expect("$SYNOD run t.yaml --set 'sweep.protocol=[pbft, qbft, jolteon]' | grep 'the default\\|_timeout'", 1, NULL);
-	expect("$SYNOD run t.yaml --set protocol=pbft --set attacks.0.delay=auto", 0, "`protocol.view_timeout` is 1 s");
+	expect("$SYNOD run t.yaml --set protocol=pbft --set protocol.window=200 --set attacks.0.delay=auto", 0,
+		"`protocol.view_timeout` is 1 s");
 }
 
 TEST(busy_hardware_keeps_its_range)

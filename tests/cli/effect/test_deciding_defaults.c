@@ -5,7 +5,7 @@
 static const char waiting[] =
 	"validators: 7\nreplications: 2\nstop: {items: 20}\nworkload: {kind: dimweight, quorum: n}\n"
 	"faults: [{kind: crash, nodes: [6]}]\nsweep: {protocol: [none, pbft]}\n"
-	"claims:\n"
+	"defaults: {protocol pbft: {window: 200}}\nclaims:\n"
 	"  - {says: Cheap., that: latency_mean_s equal, margin: 5 %, where: [protocol=pbft], than: [protocol=none]}\n"
 	"  - {says: Chatty., that: messages higher, in: every run, where: [protocol=pbft], than: [protocol=none]}\n";
 
@@ -488,14 +488,14 @@ TEST(the_legend_has_the_batching_the_tolerated_error_and_the_clients_region)
 	only_first_says("--set workload.clients=4", "--set network.latency=2ms", "is spread over the");
 }
 
-/* The delay is the timeout minus four one-way delays. */
+/* The delay is half of the timeout minus four one-way delays. */
 TEST(the_legend_has_the_automatic_delay_of_a_slow_leader)
 {
 	write_file("s.yaml",
 		"validators: 4\nprotocol: {kind: pbft, view_timeout: 1 s}\nnetwork: {latency: 10.01 ms}\nworkload: requests\n"
 		"stop: {items: 2}\nattacks: [{kind: slow-primary, nodes: [0]}]\n");
-	only_first_says("", "--set attacks.0.delay=960ms",
-		"defaults that may affect the results: `attacks.0.delay` of the slow-primary attack is 960 ms");
+	only_first_says("", "--set attacks.0.delay=460ms",
+		"defaults that may affect the results: `attacks.0.delay` of the slow-primary attack is 460 ms");
 }
 
 TEST(effect_tries_a_quorum_of_all)
@@ -517,7 +517,6 @@ TEST(effect_prints_only_changed_conclusions)
 	expect("cat said", 0,
 		"is lower for protocol none than for pbft (0.5 against 0.54 s). In the original study, the two were not clearly different (2 against 2.04 s)");
 	expect("cat said", 0, "at 8 s instead of 2 s:\n  `latency_mean_s` (protocol none) is 8 s instead of 2 s.\n\n");
-	expect("grep -c 'protocol.window' said", 0, "1");
 	expect("$SYNOD effect s.yaml --defaults -q --strict >/dev/null", 1, NULL);
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s | grep -c deadline; true", 0, "0");
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s --set stop.items=3", 0,

@@ -41,10 +41,11 @@ TEST(a_late_report_counts_and_a_very_late_one_does_not)
 TEST(a_crashed_validator_is_not_awaited)
 {
 	assert_reports(run("none", "", CRASH("[8]")), 9, "latency_max_s = .015 +- 1e-9");
-	assert_reports(run("pbft", "", CRASH("[7, 8]")), 8, "latency_max_s = .06 +- 1e-9");
+	assert_reports(run("{kind: pbft, window: 200}", "", CRASH("[7, 8]")), 8, "latency_max_s = .06 +- 1e-9");
 	assert_reports(run("raft", "", CRASH("[6, 7, 8, 9]")), 6, "latency_max_s < .07");
-	assert_reports(run("pbft", ", reports: sealed", CRASH("[8]")), 9, "latency_max_s = .12 +- 1e-9");
-	assert_reports(run("pbft", "", CRASH("[8]") "voters: 4\n"), 9, "latency_max_s < .1");
+	assert_reports(
+		run("{kind: pbft, window: 200}", ", reports: sealed", CRASH("[8]")), 9, "latency_max_s = .12 +- 1e-9");
+	assert_reports(run("{kind: pbft, window: 200}", "", CRASH("[8]") "voters: 4\n"), 9, "latency_max_s < .1");
 }
 
 /* Without the heavy validator, the others hold only 9 / 29 of the stake. */

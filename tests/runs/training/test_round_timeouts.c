@@ -37,8 +37,10 @@ TEST(waiting_validators_attest_without_consensus)
 /* A round takes two instances of 40 ms. Two rounds also order the requests to go on without the crashed node. */
 TEST(a_crashed_node_delays_only_two_rounds)
 {
-	assert_run(run_text("validators: 7\nprotocol: pbft\nworkload: {kind: fltrain, rounds: 40, " FAST_STORE "}\n"
-						"faults: [{kind: crash, nodes: [5], from: 1 s}]\n"),
+	assert_run(
+		run_text("validators: 7\nprotocol: {kind: pbft, window: 200}\nworkload: {kind: fltrain, rounds: 40, " FAST_STORE
+				 "}\n"
+				 "faults: [{kind: crash, nodes: [5], from: 1 s}]\n"),
 		"completed", "decided = 40, latency_p50_s = .08 +- 1e-9, latency_max_s < .2");
 }
 
