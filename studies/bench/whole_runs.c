@@ -105,15 +105,6 @@ static void count_run(void *context, const struct run_summary *summary)
 	++*(uint64_t *)context;
 }
 
-static void ignore_progress(void *context, const struct run_all_progress *progress)
-{
-}
-
-static bool never(void *context)
-{
-	return false;
-}
-
 bool bench_sweep(const char *text, unsigned n_threads, struct bench_sweep *out)
 {
 	struct scenario_file *file = parse(text);
@@ -128,8 +119,6 @@ bool bench_sweep(const char *text, unsigned n_threads, struct bench_sweep *out)
 		.schemas = &schemas,
 		.n_threads = n_threads,
 		.finished = count_run,
-		.progress = ignore_progress,
-		.interrupted = never,
 		.context = &n_runs,
 	};
 	char error[512];

@@ -127,15 +127,6 @@ static void report_crash(uint64_t run, const char *reason)
 	_exit(n < 0 ? 2 : 1);
 }
 
-static void ignore(void *context, const struct run_all_progress *progress)
-{
-}
-
-static bool never(void *context)
-{
-	return false;
-}
-
 static void report_failure(const struct worker_settings *worker, const char *why)
 {
 	send_message(worker->messages, DISPATCH_FAILED, why, strlen(why));
@@ -159,8 +150,6 @@ static void work(struct worker *state, const struct scenario_file *file)
 		.verbose = state->sweep.verbose,
 		.simulates_in_full = state->sweep.simulates_in_full,
 		.source = &source,
-		.progress = ignore,
-		.interrupted = never,
 	};
 	if (pthread_create(&listener, NULL, receive_runs, state) == 0) {
 		run_all(&request, why);
