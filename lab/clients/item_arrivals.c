@@ -2,7 +2,6 @@
 #include "item_arrivals.h"
 #include "attackers/conduct.h"
 #include "lab.h"
-#include "measure/availability.h"
 #include "measure/kpis.h"
 #include "measure/measure.h"
 #include "watch/members.h"

@@ -2,8 +2,6 @@
  *
  * It times transactions and not items, since an item such as a job may take long by design. Only the part of a wait beyond the
  * allowance counts, so that the KPI has no cliff. */
-#include "availability.h"
-
 #include "base/time_order.h"
 #include "clients/item_arrivals.h"
 #include "kpis.h"

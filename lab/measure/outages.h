@@ -33,4 +33,9 @@ bool has_left_items(const struct lab *lab);
 uint64_t outages_bytes(const struct outages *outages);
 void outages_finish(struct lab *lab);
 
+/* availability.c. A client or gateway submits a transaction, or has the answer to one that it sent at this time. */
+void availability_start(struct lab *lab);
+void availability_see_request(struct lab *lab, uint32_t sender);
+void availability_see_answer(struct lab *lab, uint32_t sender, sim_time sent_at);
+
 #endif

@@ -17,11 +17,6 @@
 #define MINUS_PT 3.5  /* beyond a hyphen */
 #define POWER_PT 14.0 /* beyond "e-05" */
 
-static void print_text(const char *text, FILE *out)
-{
-	latex_print_text(text, strlen(text), out);
-}
-
 /* "-1.5e-05" is $-1.5 \times 10^{-5}$. */
 static void print_number(const char *text, FILE *out)
 {
@@ -33,7 +28,7 @@ static void print_number(const char *text, FILE *out)
 	} else if (strcmp(text, "inf") == 0 || strcmp(text, "-inf") == 0) {
 		fprintf(out, "$%.*s\\infty$", (int)n_digits, text);
 	} else if (end == text || *end != '\0' || n_digits == 0) {
-		print_text(text, out);
+		latex_print_string(text, out);
 	} else if (text[n_digits] == 'e') {
 		fprintf(out, "$%.*s \\times 10^{%ld}$", (int)n_digits, text, strtol(text + n_digits + 1, NULL, 10));
 	} else {
@@ -97,7 +92,7 @@ static void print_row(const struct column_block *block, char *const *cells, FILE
 	for (size_t c = 0; !is_empty && c < block->until; c++) {
 		const struct text_heading *heading = &block->table->headings[c];
 		if (is_shown(block, c)) {
-			(cells != NULL && heading->kind == TEXT_NUMBER ? print_number : print_text)(
+			(cells != NULL && heading->kind == TEXT_NUMBER ? print_number : latex_print_string)(
 				cells != NULL ? cells[c] : heading->text, out);
 			fputs(c + 1 < block->until ? " & " : " \\\\\n", out);
 		}
@@ -118,7 +113,7 @@ static void print_block(const struct column_block *block, const char *title, FIL
 	fputs("} % needs \\usepackage{booktabs}\n\\toprule\n", out);
 	if (title != NULL && title[0] != '\0' && block->from == block->n_keys) {
 		fprintf(out, "\\multicolumn{%zu}{%s}{", block->until, text_pt(title) + GAP_PT > COLUMN_PT ? "p{220pt}" : "l");
-		print_text(title, out);
+		latex_print_string(title, out);
 		fputs("} \\\\\n", out);
 	}
 	print_row(block, NULL, out);

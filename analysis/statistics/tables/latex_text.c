@@ -81,3 +81,8 @@ void latex_print_note(const char *text, FILE *out)
 		fputs("}\n", out);
 	}
 }
+
+void latex_print_string(const char *text, FILE *out)
+{
+	latex_print_text(text, strlen(text), out);
+}

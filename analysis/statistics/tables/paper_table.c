@@ -74,11 +74,6 @@ static const char *cell_at(const struct paper *paper, size_t row, size_t column)
 	return paper->table->cells[row * paper->table->n_columns + column];
 }
 
-static void print_text(const char *text, FILE *out)
-{
-	latex_print_text(text, strlen(text), out);
-}
-
 /* The bytes of the words that stand in place of a mean, such as "unbounded"; 0: there are none. */
 static size_t words_length(const char *text)
 {
@@ -175,10 +170,10 @@ static void print_row(const struct paper *paper, size_t row)
 			print_formula(text + n, strlen(text + n), paper->out);
 		} else if (lines_of(paper, row, c) > 1) {
 			fputs("\\parbox[t]{13em}{\\raggedright\\hangindent1em ", paper->out);
-			print_text(text, paper->out);
+			latex_print_string(text, paper->out);
 			fputs("\\strut}", paper->out);
 		} else {
-			print_text(text, paper->out);
+			latex_print_string(text, paper->out);
 		}
 	}
 	fputs(" \\\\\n", paper->out);
@@ -198,7 +193,7 @@ static void print_spans(const struct paper *paper, bool as_rules)
 			fprintf(paper->out, "\\cmidrule(lr){%zu-%zu}\n", first, end - 1);
 		} else if (headings[c].above != NULL) {
 			fprintf(paper->out, "\\multicolumn{%zu}{c}{", end - first);
-			print_text(headings[c].above, paper->out);
+			latex_print_string(headings[c].above, paper->out);
 			fputs("}", paper->out);
 		}
 		fputs(as_rules ? "" : is_last ? " \\\\\n" : " & ", paper->out);
@@ -336,7 +331,7 @@ static void print_caption(const char *caption, const char *subject, FILE *out)
 			out);
 	}
 	fputs("\\caption{", out);
-	print_text(caption, out);
+	latex_print_string(caption, out);
 	fputs("}\n\\label{tab:", out);
 	size_t n_words = 0;
 	for (const char *c = caption; *c != '\0' && *c != '.'; c++) {

@@ -8,7 +8,6 @@
 #include "environment.h"
 #include "apps/kv/kv.h"
 #include "measure/measure.h"
-#include "measure/availability.h"
 #include "measure/outages.h"
 #include "watch/client_promises.h"
 #include "watch/watch.h"
