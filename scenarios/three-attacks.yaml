@@ -9,6 +9,9 @@ network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
 workload: dimweight    # all validators predict each parcel's weight in kg
 aggregator: mean                          # turns their predictions into one decision
 attacks: [{kind: random, count: 3}]       # three validators falsify their predictions
+defaults:                                 # equal batching: one batch at a time
+  protocol raft: {window: 1}
+  protocol pbft: {window: 1}
 stop: {items: 50}                         # parcels in a run
 replications: 10                          # runs of each combination below
 sweep:
