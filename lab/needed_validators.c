@@ -154,8 +154,9 @@ static uint32_t busiest_needed(struct lab *lab, uint32_t busiest)
 
 uint32_t needed_validators_report(struct lab *lab, uint32_t busiest)
 {
-	if (plugin_declares(&lab->scenario->protocol, "offers an exchange") || busy_share(lab, busiest) < BUSY_QUEUE ||
-		!stragglers_may_be_among(lab->scenario, lab->world.n_validators)) {
+	const bool awaits_all = scenario_trains(lab->scenario) && lab->common->has_grace; /* `quorum: auto` */
+	if (awaits_all || plugin_declares(&lab->scenario->protocol, "offers an exchange") ||
+		busy_share(lab, busiest) < BUSY_QUEUE || !stragglers_may_be_among(lab->scenario, lab->world.n_validators)) {
 		return busiest;
 	}
 	const uint32_t needed = busiest_needed(lab, busiest);

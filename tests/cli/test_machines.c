@@ -161,3 +161,12 @@ TEST(bls_for_votes_differs_from_explicit_bls)
 		   "$SYNOD diff votes.h5 all.h5",
 		1, "node.verify");
 }
+
+TEST(a_slow_node_limits_a_training_that_waits_for_it)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: pbft\nworkload: {kind: fltrain, rounds: 6}\n"
+		"faults: [{kind: slow-node, nodes: [5], delay: 20 ms}]\n");
+	expect("$SYNOD run s.yaml 2>&1 | grep -c 'does not limit'", 1, "0\n");
+	expect("$SYNOD run s.yaml --set workload.quorum=5 2>&1", 0, "does not limit");
+}
