@@ -10,8 +10,9 @@
 #                         sa-east-1    414.5 ms    418.87 ms
 #                    ap-southeast-2    437.6 ms    439.62 ms
 #
-# The differences are at most 1.05 %. As with BFT-SMaRt, clients of PBFT wait for 2f+1 equal replies. Raft and `none` run on
-# the same network for comparison. The latency at each site is in the table of decisions:
+# The differences are at most 1.05 %. As with BFT-SMaRt, clients of PBFT wait for 2f+1 equal replies. The large `window`
+# keeps these busy clients from waiting for each other's instances, so that their latencies consist only of network delays.
+# Raft and `none` run on the same network for comparison. The latency at each site is in the table of decisions:
 #   synod show wan.h5 --csv --table decisions
 title: Agreement between four cloud regions
 seed: 1
@@ -26,5 +27,5 @@ network:
     place: [usw2, euw1, sae1, apse2]
 workload: {kind: requests, clients: 4}
 sweep:
-  protocol: [none, raft, {kind: pbft, reply_quorum: 3}]
+  protocol: [none, raft, {kind: pbft, reply_quorum: 3, window: 200}]
 record: [decisions]
