@@ -57,7 +57,7 @@ draw pareto questions/02-saturation gallery/pareto --set='zip={}' --set='claims=
 draw latency-cdf compare-protocols gallery/latency-cdf
 draw path crash gallery/path --set='record=[path]'
 draw series crash crash-series
-draw availability crash gallery/availability
+draw availability crash gallery/availability --set='network.latency=20 ms'
 draw survival crash gallery/survival
 draw accuracy compare-protocols accuracy
 draw severity byzantine-limit gallery/severity --where protocol=pbft
