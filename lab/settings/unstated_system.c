@@ -41,7 +41,7 @@ static void add_window(const struct scenario_file *file, size_t point, struct po
 	struct default_key key;
 	if (scenario_default_key(file, point, PROTOCOL_KEY_WINDOW, &key) == DEFAULT_RULE &&
 		scenario_number_key(scenario_point(file, point), "protocol.batch", &batch) && batch.value != 1) {
-		unstated_add(settings, point, PROTOCOL_KEY_WINDOW, "auto, so only a busy leader batches");
+		unstated_add(settings, point, PROTOCOL_KEY_WINDOW, "auto, so the load decides the batch");
 	}
 }
 

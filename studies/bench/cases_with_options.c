@@ -28,6 +28,7 @@ static bool decide(
 	bool queues = strcmp(latency, "queues") == 0;
 	snprintf(text, sizeof(text),
 		"validators: %llu\nprotocol: %s\nworkload: {kind: requests, clients: 4}\nstop: {items: %llu}\n"
+		"defaults: {protocol pbft: {window: 200}}\n" /* each request is a decision of its own */
 		"network: {latency: %s%s}\n%s",
 		(unsigned long long)n, name, (unsigned long long)decisions,
 		strcmp(latency, "constant") == 0 ? "{kind: constant, value: 10 ms}" : "{kind: normal, mean: 10 ms, sd: 2 ms}",

@@ -165,7 +165,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		return job_refuse(error, "no run has messages or latency");
 	}
 	cost_read(&cost, job);
-	if (cost.n == 0) {
+	if (cost.n == 0 || (is_availability(job) && !(frame_highest(job->frame, "availability") >= 0))) {
 		return job_refuse(error,
 			is_availability(job) ? "no run has a value of `availability`"
 								 : "no run has a value of messages, traffic or latency");

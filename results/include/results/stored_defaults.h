@@ -47,7 +47,7 @@
 
 struct stored_default {
 	const char *key;
-	const char *value; /* for people: "auto, so only a busy leader batches" */
+	const char *value; /* for people: "auto, so the load decides the batch" */
 	const char *owner; /* the kind of the attack that has the key; NULL or "": the key needs none */
 };
 

@@ -420,7 +420,7 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 TEST(the_legend_has_the_unstated_strengths)
 {
 	static const char line[] =
-		"\ndefaults that may affect the results:\n- `aggregator` is median\n- `attacks.0.epsilon` of the pgd attack is 0.1\n- `attacks.0.factor` of the targeted attack is 1.5\n- `attacks.0.threshold` of the targeted attack is 1, so lower predictions stay honest\n- `attacks.0.z` of the alie attack is 1.5 standard deviations, and a smaller or a larger one may do more harm\n- `protocol.batch_delay` is 0 s\n- `protocol.pre_vote` is on, which prevents needless elections\n- `protocol.window` is auto, so only a busy leader batches\n- `workload.tolerance` is 0.1, so a larger relative error counts as corrupted\n- `workload.volumetric` is on, so light parcels are billed by size, which scales all errors\n";
+		"\ndefaults that may affect the results:\n- `aggregator` is median\n- `attacks.0.epsilon` of the pgd attack is 0.1\n- `attacks.0.factor` of the targeted attack is 1.5\n- `attacks.0.threshold` of the targeted attack is 1, so lower predictions stay honest\n- `attacks.0.z` of the alie attack is 1.5 standard deviations, and a smaller or a larger one may do more harm\n- `protocol.batch_delay` is 0 s\n- `protocol.pre_vote` is on, which prevents needless elections\n- `protocol.window` is auto, so the load decides the batch\n- `workload.tolerance` is 0.1, so a larger relative error counts as corrupted\n- `workload.volumetric` is on, so light parcels are billed by size, which scales all errors\n";
 	write_file("s.yaml",
 		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
@@ -429,7 +429,7 @@ TEST(the_legend_has_the_unstated_strengths)
 	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
 		"By default: aggregator is median; attacks.0.z of the alie attack is 1.5 standard deviations, and a smaller or a larger one may do more harm; workload.tolerance is 0.1, so");
 	expect("$SYNOD run s.yaml -q --long --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
-		"\ndefaults that may affect the results:\n- `aggregator` is median\n- `protocol.batch_delay` is 0 s\n- `protocol.pre_vote` is on, which prevents needless elections\n- `protocol.window` is auto, so only a busy leader batches\n- `workload.tolerance` is 0.1, so a larger relative error counts as corrupted\n- `workload.volumetric` is on, so light parcels are billed by size, which scales all errors\n");
+		"\ndefaults that may affect the results:\n- `aggregator` is median\n- `protocol.batch_delay` is 0 s\n- `protocol.pre_vote` is on, which prevents needless elections\n- `protocol.window` is auto, so the load decides the batch\n- `workload.tolerance` is 0.1, so a larger relative error counts as corrupted\n- `workload.volumetric` is on, so light parcels are billed by size, which scales all errors\n");
 	only_first_says("",
 		"--set aggregator=median --set workload.quorum=9 --set workload.tolerance=0.1 --set workload.volumetric=on --set protocol.batch_delay=0s --set protocol.window=9 --set protocol.pre_vote=on --set 'sweep={attacks.0.z: [0, 1]}'",
 		"defaults that may affect the results:");
