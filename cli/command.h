@@ -79,6 +79,8 @@ struct scenario_file *scenario_given(const char *name, const struct option_value
 struct diagnostics;
 struct scenario_file *scenario_given_with(
 	const char *name, const struct option_values *sets, bool skip_unfit, struct diagnostics *diagnostics);
+/* `run` sets it, so that the scenario of a result file is checked like a new one. */
+extern bool scenario_starts_runs;
 /* Prints an error if the sweep must not be started, and adds it to `diagnostics` unless that is NULL. */
 bool scenario_may_run(const struct scenario_file *file, const char *name, struct diagnostics *diagnostics);
 

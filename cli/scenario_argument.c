@@ -23,6 +23,7 @@
 #include "scenarios/plugin_settings.h"
 #include "scenarios/run_length.h"
 #include "scenarios/scenario.h"
+#include "scenarios/stored_settings.h"
 #include "scenarios/study.h"
 #include "summary/summary.h"
 #include "tables/headings.h"
@@ -133,7 +134,7 @@ struct scenario_file *scenario_of_result(
 	memcpy(all + n_defaults, sets, n_sets * sizeof(*all));
 	add_result_folder(path);
 	scenario_find_scripts_with(shipped_input);
-	struct scenario_file *file = scenario_parse(
+	struct scenario_file *file = (scenario_starts_runs ? scenario_parse_to_run_again : scenario_parse)(
 		header->scenario, strlen(header->scenario), path, ".", all, n_defaults + n_sets, diagnostics);
 	if (file == NULL) {
 		tell_of_modules(path, header);
@@ -225,7 +226,7 @@ static void rewind_input(const char *path)
 	}
 }
 
-bool scenario_notes_hidden, scenario_has_plain_numbers, claims_must_fit;
+bool scenario_starts_runs, scenario_notes_hidden, scenario_has_plain_numbers, claims_must_fit;
 
 /* NULL: no KPI has a similar name. */
 static const char *kpi_meant(const struct kpi_list *kpis, const char *name)

@@ -665,10 +665,10 @@ static int run_ranked(const struct option_values *values, const char *const *arg
 	if (run_file_request()->runs != NULL) {
 		shard = (struct shard){0, 1, run_file_request()->runs, run_file_request()->n_runs};
 	}
+	scenario_starts_runs = run_file_request()->scenario == NULL; /* and does not repeat them for `verify` */
 	struct scenario_file *file = scenario_given(arguments[0], &values[OPTION_SET], values[OPTION_SKIP_UNFIT].n > 0);
 	int status = EXIT_USAGE;
-	const bool repeats_runs = run_file_request()->scenario != NULL; /* for another command, such as `verify` */
-	if (file != NULL && (repeats_runs || scenario_may_run(file, arguments[0], NULL)) &&
+	if (file != NULL && (!scenario_starts_runs || scenario_may_run(file, arguments[0], NULL)) &&
 		may_write(option_last(output), file, values)) {
 		uint64_t n_runs = shard_count(shard, file);
 		n_runs += n_runs == 0; /* a shard without runs also has a result */

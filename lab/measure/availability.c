@@ -7,6 +7,7 @@
 #include "kpis.h"
 #include "measure.h"
 #include "outages.h"
+#include "protocols/questions.h"
 #include "scenarios/run_length.h"
 #include "watch/watch.h"
 
@@ -41,7 +42,10 @@ void availability_start(struct lab *lab)
 static bool is_disturbed(const struct lab *lab)
 {
 	const struct terms *terms = &lab->watch->terms;
-	return terms->n_changes + terms->n_elections > 0 || lab->scenario->network.loss > 0 || has_been_disturbed(lab);
+	const struct network_settings *network = &lab->scenario->network;
+	/* A transport repairs its losses without counting them. */
+	const bool has_lost = network->loss > 0 && (network->transport.plugin != NULL || traffic_counts(lab).lost > 0);
+	return terms->n_changes + terms->n_elections > 0 || has_lost || has_been_disturbed(lab);
 }
 
 static sim_time allowance_ns(const struct lab *lab)
@@ -108,13 +112,17 @@ void availability_see_answer(struct lab *lab, uint32_t sender, sim_time sent_at)
 	state->waiting_since = state->unanswered_since[sender] = SIM_NEVER;
 }
 
-/* The allowance must cover the sending of a batch, unless healthy waits were seen. An outage can hide in the allowance and in the
+/* The allowance must cover the sending and the execution of a batch, unless healthy waits were seen. An outage can hide in the allowance and in the
  * time without requests, so these must be short. */
 static bool can_tell_outages(const struct lab *lab, sim_time end)
 {
 	const struct availability *state = lab->measure->availability;
 	const sim_time allowed_ns = allowance_ns(lab);
-	if (state->longest_healthy == 0 && lab->scenario->shape.bulk_ns > allowed_ns) {
+	const struct node_costs *costs = &lab->scenario->node;
+	const double each_ns = (double)costs->receive_ns + (double)costs->verify_client_ns + (double)costs->execute_ns;
+	const double batch_ns = (double)lab->scenario->shape.bulk_ns + scenario_work_ns(lab->scenario) +
+		(double)protocol_traits_of(&lab->scenario->protocol).batch * each_ns;
+	if (state->longest_healthy == 0 && batch_ns > (double)allowed_ns) {
 		return false;
 	}
 	const double hidden_ns = (double)allowed_ns + (double)later(state->longest_unwatched, unwatched_until(lab, end));

@@ -325,17 +325,21 @@ void fit_default_length(struct scenario *scenario)
 bool scenario_lengths_are_comparable(const struct scenario_file *file, char why[256])
 {
 	double shortest_s = INFINITY, longest_s = 0;
+	const char *key = "arrivals"; /* which not every workload has */
 	for (size_t i = 0; i < scenario_n_points(file); i++) {
 		const struct scenario *point = scenario_point(file, i);
-		if (point->stop.is_default && point->stop.arrivals_ns != SIM_NEVER &&
-			changes_length_s(point, items_per_s(point)) > 0) {
-			shortest_s = fmin(shortest_s, sim_time_to_s(point->stop.arrivals_ns));
-			longest_s = fmax(longest_s, sim_time_to_s(point->stop.arrivals_ns));
+		const struct stop_settings *stop = &point->stop;
+		const bool ends_by_time = stop->arrivals_ns == SIM_NEVER && stop->items == INT64_MAX;
+		const sim_time length_ns = ends_by_time ? stop->time_ns : stop->arrivals_ns;
+		if (stop->is_default && length_ns != SIM_NEVER && changes_length_s(point, items_per_s(point)) > 0) {
+			shortest_s = fmin(shortest_s, sim_time_to_s(length_ns));
+			longest_s = fmax(longest_s, sim_time_to_s(length_ns));
+			key = ends_by_time ? "time" : key;
 		}
 	}
 	snprintf(why, 256,
 		"by default, the points would run for %.10g to %.10g s, so a timed fault, attack or other change would weigh "
-		"differently in their results: give all points one length, such as `stop: {arrivals: %.10g s}`",
-		shortest_s, longest_s, longest_s);
+		"differently in their results: give all points one length, such as `stop: {%s: %.10g s}`",
+		shortest_s, longest_s, key, longest_s);
 	return longest_s <= shortest_s;
 }

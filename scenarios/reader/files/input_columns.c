@@ -154,7 +154,7 @@ bool read_columns(
 			.sources = owner ? NULL : reader->sources,
 			.n_validators = reader->sources && !owner ? reader->n_validators : 0,
 			.labels = label_reading_of(plugin),
-			.is_stored = file->place.source != NULL && file->place.source->is_stored,
+			.is_stored = file->place.source != NULL && file->place.source->has_runs,
 		};
 		const struct key_path below = {path, param->name, 0};
 		const struct training_inputs *inputs = plugin_setting(plugin, "names the features");

@@ -19,8 +19,8 @@ struct source {
 	unsigned rank;  /* sources are printed in this order */
 	bool has_lines; /* positions have a line and column; false for --set */
 	bool is_passed; /* standard input or --set, whose text a user of Python has never seen */
-	bool
-		is_stored; /* the text of a result, whose runs exist already, so that doubtful settings are no reason to refuse it */
+	bool is_stored; /* the text of a result, whose defaults may name the keys of any release */
+	bool has_runs;  /* its runs exist already, so that an ambiguous input file is no reason to refuse it */
 };
 
 struct place {

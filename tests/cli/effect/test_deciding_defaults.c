@@ -488,14 +488,14 @@ TEST(the_legend_has_the_batching_the_tolerated_error_and_the_clients_region)
 	only_first_says("--set workload.clients=4", "--set network.latency=2ms", "is spread over the");
 }
 
-/* The delay is half of the timeout minus four one-way delays. */
+/* The delay is the timeout minus four one-way delays. */
 TEST(the_legend_has_the_automatic_delay_of_a_slow_leader)
 {
 	write_file("s.yaml",
 		"validators: 4\nprotocol: {kind: pbft, view_timeout: 1 s}\nnetwork: {latency: 10.01 ms}\nworkload: requests\n"
 		"stop: {items: 2}\nattacks: [{kind: slow-primary, nodes: [0]}]\n");
-	only_first_says("", "--set attacks.0.delay=460ms",
-		"defaults that may affect the results: `attacks.0.delay` of the slow-primary attack is 460 ms");
+	only_first_says("", "--set attacks.0.delay=960ms",
+		"defaults that may affect the results: `attacks.0.delay` of the slow-primary attack is 960 ms");
 }
 
 TEST(effect_tries_a_quorum_of_all)

@@ -569,3 +569,12 @@ TEST(a_run_that_stalls_with_unanswered_items_has_no_perfect_service)
 						"faults: [{kind: isolate, nodes: [4]}]\n"),
 		"stalled", "unanswered = 6, availability = nan, served_in_time = nan, within = .8 +- 1e-9");
 }
+
+/* Executing the requests of all clients takes 0.6 s, which is 60 message delays. */
+TEST(slow_execution_is_no_outage_even_if_a_harmless_disturbance_comes_first)
+{
+#define SLOW_EXECUTION \
+	"validators: 7\nprotocol: pbft\nnode: {execute: 20 ms}\nworkload: {kind: kv, clients: 30}\nstop: {time: 40 s}\n"
+	assert_run(run_text(SLOW_EXECUTION "network: {loss: 1e-9}\n"), "completed", "availability = 1");
+	assert_run(run_text(SLOW_EXECUTION "faults: [{kind: crash, nodes: [6]}]\n"), "completed", "availability = nan");
+}
