@@ -534,7 +534,7 @@ TEST(draws_no_more_than_can_be_told_apart)
 TEST(draws_what_does_not_vary)
 {
 	write_file("steady.yaml",
-		"validators: 4\nprotocol: pbft\nworkload: dimweight\nstop: {items: 10}\nreplications: 2\n"
+		"validators: 4\nprotocol: {kind: pbft, window: 200}\nworkload: dimweight\nstop: {items: 10}\nreplications: 2\n"
 		"sweep: {workload.tolerance: [0.1, 0.10000000000001, 0.10000000000002]}\nrecord: [decisions, series]\n"
 		"series: {window: 10 ms}\n");
 	expect("$SYNOD run steady.yaml -q -o steady.h5", 0, NULL);
