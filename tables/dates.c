@@ -50,11 +50,6 @@ static const struct {
 	{"NZST", 12}, {"NZDT", 13}, {"EST", -5}, {"EDT", -4}, {"CST", -6}, {"CDT", -5}, {"MST", -7}, {"MDT", -6},
 	{"PST", -8}, {"PDT", -7}};
 
-static bool is_digit(char c)
-{
-	return c >= '0' && c <= '9';
-}
-
 static const char *skip_blanks(const char *at)
 {
 	while (*at == ' ' || *at == '\t') {
@@ -69,7 +64,7 @@ static const char *read_number(const char *text, const struct number_field *fiel
 {
 	const char *begin = skip_blanks(text), *at = begin;
 	int value = 0;
-	while (is_digit(*at) && at - begin < field->n_digits && value * 10 <= field->high) {
+	while (isdigit((unsigned char)*at) && at - begin < field->n_digits && value * 10 <= field->high) {
 		value = 10 * value + (*at++ - '0');
 	}
 	fields->of[field->field] = value;
@@ -100,7 +95,7 @@ static const char *read_fraction(const char *at, struct fields *fields)
 {
 	double digits = 0, power = 1;
 	const char *begin = at;
-	for (; is_digit(*at); at++) {
+	for (; isdigit((unsigned char)*at); at++) {
 		if (at - begin < 15) {
 			digits = 10 * digits + (*at - '0');
 			power *= 10;
@@ -132,7 +127,7 @@ static const char *read_offset(const char *at, struct fields *fields)
 	if (n == 4) {
 		minutes = hours % 100;
 		hours /= 100;
-	} else if (*end == ':' && is_digit(end[1]) && is_digit(end[2])) {
+	} else if (*end == ':' && isdigit((unsigned char)end[1]) && isdigit((unsigned char)end[2])) {
 		minutes = 10 * (end[1] - '0') + (end[2] - '0');
 		end += 3;
 	}
@@ -263,7 +258,7 @@ static const char *scan(const char *text, const char *format, struct fields *fie
 			const bool announced = seconds && format[1] != '\0' && strncmp(format + 2, "%f", 2) == 0;
 			if (announced && *at != format[1]) {
 				format += 3;
-			} else if (seconds && (*at == '.' || *at == ',') && *at != format[1] && is_digit(at[1])) {
+			} else if (seconds && (*at == '.' || *at == ',') && *at != format[1] && isdigit((unsigned char)at[1])) {
 				at = read_fraction(at + 1, fields);
 			}
 		}

@@ -12,11 +12,6 @@
 #define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define DIGITS "0123456789"
 
-static bool is_digit(char c)
-{
-	return c >= '0' && c <= '9';
-}
-
 /* The bytes of the word if the text begins with it; otherwise 0. */
 static size_t bytes_of(const char *text, const char *word)
 {
@@ -78,16 +73,16 @@ static const char *read_numeral(const char *at, struct written_number *out)
 	size_t n = 0;
 	while (n + 8 < sizeof(out->numeral)) {
 		const size_t n_blank = blank_at(at), n_apostrophe = bytes_of(at, "'") + bytes_of(at, "\xe2\x80\x99");
-		if (is_digit(*at) || ((*at == '.' || *at == ',') && is_digit(at[1]))) {
+		if (isdigit((unsigned char)*at) || ((*at == '.' || *at == ',') && isdigit((unsigned char)at[1]))) {
 			out->numeral[n++] = *at++;
-		} else if (n > 0 && n_blank + n_apostrophe > 0 && is_digit(at[n_blank + n_apostrophe])) {
+		} else if (n > 0 && n_blank + n_apostrophe > 0 && isdigit((unsigned char)at[n_blank + n_apostrophe])) {
 			out->numeral[n++] = n_blank > 0 ? ' ' : '\'';
 			at += n_blank + n_apostrophe;
 		} else {
 			break;
 		}
 	}
-	if (n == 0 || is_digit(*at)) {
+	if (n == 0 || isdigit((unsigned char)*at)) {
 		return NULL;
 	}
 	if (*at == '.' && heading_unit_spelled(skip_blanks(at + 1)) != NULL) { /* 5. ms */
@@ -247,7 +242,8 @@ bool duration_read(const char *text, double *seconds)
 	const char *minutes = clock + strspn(clock, DIGITS);
 	double second;
 	if (minutes == clock || *minutes != ':' || strspn(minutes + 1, DIGITS) != 2 || minutes[1] > '5' ||
-		minutes[3] != ':' || !is_digit(minutes[4]) || !csv_number(minutes + 4, '.', &second) || second >= 60) {
+		minutes[3] != ':' || !isdigit((unsigned char)minutes[4]) || !csv_number(minutes + 4, '.', &second) ||
+		second >= 60) {
 		return false;
 	}
 	*seconds += 3600 * number_before(clock, (size_t)(minutes - clock)) + 60 * number_before(minutes + 1, 2);

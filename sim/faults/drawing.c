@@ -1,6 +1,7 @@
 #include "engine/drawing.h"
 
 #include "base/memory.h"
+#include "base/text_split.h"
 #include "engine/fault.h"
 #include "sim/registry.h"
 
@@ -131,10 +132,7 @@ void put_window(struct drawing *drawing)
 
 static const char *draw_choice(struct drawing *drawing, const char *choices)
 {
-	uint32_t n = 1;
-	for (const char *at = choices; *at != '\0'; at++) {
-		n += *at == '|';
-	}
+	const uint32_t n = 1 + (uint32_t)text_count(choices, '|');
 	for (uint32_t i = draw_below(drawing, n); i > 0; i--) {
 		choices = strchr(choices, '|') + 1;
 	}

@@ -213,9 +213,7 @@ static void duplicate_shape(
 	const struct fault_duplicate *duplicate = state->settings;
 	if (hits(state, from, to, copy, duplicate->probability)) {
 		shaping->n_duplicates += (uint32_t)duplicate->copies;
-		if (shaping->duplicate_after_ns < duplicate->delay_ns) {
-			shaping->duplicate_after_ns = duplicate->delay_ns;
-		}
+		shaping->duplicate_after_ns = later_of(shaping->duplicate_after_ns, duplicate->delay_ns);
 	}
 }
 

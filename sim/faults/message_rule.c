@@ -502,18 +502,14 @@ static void shape(void *context, struct node *from, uint32_t to, struct message 
 		shaping->dropped = state->by;
 		break;
 	case RULE_HOLD:
-		if (shaping->not_before_ns < rule->release_ns) {
-			shaping->not_before_ns = rule->release_ns;
-		}
+		shaping->not_before_ns = later_of(shaping->not_before_ns, rule->release_ns);
 		break;
 	case RULE_DELAY:
 		shaping->delay_ns = sim_time_add(shaping->delay_ns, rule->delay_ns);
 		break;
 	case RULE_DUPLICATE:
 		shaping->n_duplicates += (uint32_t)rule->copies;
-		if (shaping->duplicate_after_ns < rule->delay_ns) {
-			shaping->duplicate_after_ns = rule->delay_ns;
-		}
+		shaping->duplicate_after_ns = later_of(shaping->duplicate_after_ns, rule->delay_ns);
 		break;
 	case RULE_REPLACE:
 		if (!replace(state, from, to, copy)) {

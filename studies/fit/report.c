@@ -479,11 +479,7 @@ void fit_print_json(const struct fit *fit, const char *account, FILE *out)
 		add_json_errors(fit, i / 2, i % 2 == 0, &json);
 	}
 	json_end(&json, ']');
-	json_begin(&json, "advice", '[');
-	for (size_t i = 0; i < fit->n_advice; i++) {
-		json_text(&json, NULL, fit->advice[i]);
-	}
-	json_end(&json, ']');
+	json_texts(&json, "advice", fit->advice, fit->n_advice);
 	json_whole(&json, "runs", (int64_t)fit->n_runs);
 	json_text(&json, "text", account);
 	json_end(&json, '}');

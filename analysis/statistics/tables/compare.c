@@ -1,6 +1,7 @@
 #include "analysis/compare.h"
 
 #include "base/for_python.h"
+#include "base/list_search.h"
 #include "base/memory.h"
 #include "base/notice.h"
 #include "base/sort_order.h"
@@ -228,10 +229,7 @@ static int average_rows(struct kpi_data *data, double *values, struct results_er
 		if (n > 0 && other != SIZE_MAX && n != n_other && compare_pairs(frame, other, row) == 0 &&
 			error->text[0] == '\0') {
 			const struct sheet *sheet = data->request->sheet;
-			size_t pair = 0;
-			while (strcmp(sheet->names[pair], data->request->pair) != 0) {
-				pair++;
-			}
+			const size_t pair = texts_find(sheet->names, sheet->n_columns, data->request->pair);
 			snprintf(error->text, sizeof(error->text), "%.60s %.60s has %zu value%s with %.60s, but %zu with %.60s",
 				data->request->pair, sheet->cells[row * sheet->n_columns + pair], n_other, n_other == 1 ? "" : "s",
 				key->levels[key->of_row[other]], n, key->levels[key->of_row[row]]);

@@ -90,10 +90,7 @@ static struct finding *find(
 	if (lint->n == DIAGNOSTICS_MAX) {
 		return NULL;
 	}
-	if (lint->n == lint->capacity) {
-		lint->capacity = lint->capacity * 2 + 8;
-		lint->all = must(realloc(lint->all, lint->capacity * sizeof(*lint->all)));
-	}
+	lint->all = memory_grow(lint->all, sizeof(*lint->all), lint->n + 1, &lint->capacity);
 	struct finding *finding = &lint->all[lint->n++];
 	*finding = (struct finding){
 		.place = place, .path = memory_copy_text(path), .when = when, .is_unused = is_unused, .point = run->point};

@@ -18,6 +18,7 @@
 
 #include "protocols/questions.h"
 #include "base/param_kind.h"
+#include "base/time_order.h"
 
 #include <string.h>
 
@@ -218,12 +219,8 @@ void finish_client_costs(struct reader *reader, struct scenario *scenario)
 			nodes[i] = scenario->nodes[i];
 		}
 		set_client_costs(scenario, i, &nodes[i]);
-		if (nodes[i].sign_client_ns > slowest->sign_client_ns) {
-			slowest->sign_client_ns = nodes[i].sign_client_ns;
-		}
-		if (nodes[i].verify_client_ns > slowest->verify_client_ns) {
-			slowest->verify_client_ns = nodes[i].verify_client_ns;
-		}
+		slowest->sign_client_ns = later(slowest->sign_client_ns, nodes[i].sign_client_ns);
+		slowest->verify_client_ns = later(slowest->verify_client_ns, nodes[i].verify_client_ns);
 	}
 	scenario->nodes = intern(&reader->interned, nodes, n * sizeof(*nodes));
 }

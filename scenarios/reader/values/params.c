@@ -151,10 +151,8 @@ const struct tree *default_tree(struct reader *reader, const struct param *param
 			tree = tree_scalar(reader->arena, param->fallback, place);
 		}
 		diagnostics_destroy(own);
-		if (reader->n_defaults == reader->defaults_capacity) {
-			reader->defaults_capacity = reader->defaults_capacity * 2 + 16;
-			reader->defaults = must(realloc(reader->defaults, reader->defaults_capacity * sizeof(*reader->defaults)));
-		}
+		reader->defaults = memory_grow(
+			reader->defaults, sizeof(*reader->defaults), reader->n_defaults + 1, &reader->defaults_capacity);
 		reader->defaults[reader->n_defaults++] = (struct default_tree){param, tree};
 	}
 	/* Errors about a default refer to the place where it takes effect. */

@@ -9,10 +9,7 @@
 
 void text_add_n(struct text *text, const char *more, size_t n)
 {
-	if (text->n + n + 1 > text->capacity) {
-		text->capacity = (text->n + n + 1) * 2 + 64;
-		text->bytes = must(realloc(text->bytes, text->capacity));
-	}
+	text->bytes = memory_grow(text->bytes, 1, text->n + n + 1, &text->capacity);
 	if (n) { /* memcpy must not get NULL, even for 0 bytes */
 		memcpy(text->bytes + text->n, more, n);
 	}

@@ -51,11 +51,6 @@ static const char *const *label_words(const struct csv_table *table)
 	return table->texts == NULL ? NULL : table->texts[table->n_columns - 1];
 }
 
-static bool is_whole_below(double number, double limit)
-{
-	return number >= 0 && number < limit && number == floor(number);
-}
-
 /* Lists the labels of a file. A number that only the test file has is a class too, if it lies between 0 and the largest label. */
 static bool list_labels(const struct data_settings *settings, struct labels *labels, char error[256])
 {

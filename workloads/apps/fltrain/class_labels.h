@@ -8,6 +8,8 @@
 
 #include "data.h"
 
+#include <math.h>
+
 /* False, with a sentence: the labels are no classes. */
 bool class_labels_count(const struct data_settings *settings, uint32_t *n_classes, char error[256]);
 /* Writes the class of each row of `data` or of `test_data`. NaN: `data` has no such class. */
@@ -19,5 +21,10 @@ bool class_labels_find(
 	const struct data_settings *settings, const char *name, double number, double *class, char error[256]);
 /* The different values among any n labels, in ascending order. O(n log n). */
 const double *class_labels_sorted(const double *labels, uint32_t n, uint32_t *n_different, struct arena *arena);
+
+static inline bool is_whole_below(double number, double limit)
+{
+	return number >= 0 && number < limit && number == floor(number);
+}
 
 #endif

@@ -587,11 +587,6 @@ static double number_in(const char *text)
 	return end != text && *end == '\0' && isfinite(number) ? number : real_nan();
 }
 
-static bool is_whole_below(double number, double limit)
-{
-	return number >= 0 && number < limit && number == floor(number);
-}
-
 uint32_t data_n_features(const struct data_settings *settings)
 {
 	if (data_is_own(settings)) {
