@@ -6,7 +6,6 @@
 
 #include <stdckdint.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 

@@ -17,7 +17,6 @@
 #include "studies/crash.h"
 #include "studies/fit.h"
 
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>

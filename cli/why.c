@@ -1,5 +1,4 @@
 /* synod why: explains an item's latency step by step, and its value report by report. */
-#include "base/memory.h"
 #include "base/note_list.h"
 #include "base/text_wrap.h"
 #include "command.h"
@@ -14,7 +13,6 @@
 #include "scenarios/bundles.h"
 #include "scenarios/scenario.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 

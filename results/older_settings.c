@@ -3,7 +3,6 @@
  * gets only the facts that outputs need of the plugins of these releases. */
 #include "reader.h"
 
-#include "base/memory.h"
 #include "base/spelling.h"
 #include "base/text_wrap.h"
 #include "results/settings.h"

@@ -2,9 +2,6 @@
  * lab/environment.c, whose table `ops` names the function behind each call. */
 #include "workloads/outside.h"
 
-#include <stdio.h>
-#include <string.h>
-
 uint64_t outside_seed(const struct outside *outside)
 {
 	return outside->seed;

@@ -2,7 +2,6 @@
 #include "cell.h"
 
 #include "base/memory.h"
-#include "base/sort_order.h"
 #include "base/sums.h"
 #include "runs/labels.h"
 #include "statistics/estimates.h"

@@ -1,7 +1,6 @@
 #include "grouping.h"
 #include "level_names.h"
 
-#include "attacker_counts.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "results/where.h"

@@ -5,7 +5,6 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
 /* What a validator has done with a request. */
 enum { RECEIVED = 1, COMMITTED = 2, EXECUTED = 4, REPLIED = 8 };

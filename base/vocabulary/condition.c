@@ -3,7 +3,6 @@
 #include "base/quantity.h"
 
 #include <assert.h>
-#include <stdio.h>
 #include <string.h>
 
 static bool read_bound(const char *text, struct condition *out)

@@ -13,7 +13,6 @@
 #include "summary/changed_conclusions.h"
 #include "summary/summary_runs.h"
 
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -2,7 +2,6 @@
 
 #include "base/json.h"
 #include "base/list_search.h"
-#include "base/memory.h"
 #include "base/note_list.h"
 #include "protocols/protocol.h"
 #include "scenarios/parts.h"

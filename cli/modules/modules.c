@@ -3,7 +3,6 @@
 #include "base/abort_guard.h"
 #include "base/file_digest.h"
 #include "base/library.h"
-#include "base/memory.h"
 #include "base/notice.h"
 #include "base/own_keys.h"
 #include "base/param_kind.h"

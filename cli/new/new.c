@@ -17,7 +17,6 @@
 #include "results/output.h"
 #include "scenarios/scenario.h"
 
-#include <errno.h>
 #include <libgen.h>
 #include <math.h>
 #include <stdlib.h>

@@ -9,7 +9,6 @@
 #include "base/unicode.h"
 
 #include <stdio.h>
-#include <string.h>
 
 static void print_commands(FILE *out, const struct packed *packed, const char *file)
 {

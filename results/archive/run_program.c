@@ -5,7 +5,6 @@
 #include "base/memory.h"
 #include "base/text_split.h"
 
-#include <errno.h>
 #include <limits.h>
 #include <signal.h>
 #include <stdio.h>

@@ -9,7 +9,6 @@
 #include "engine/topology.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 REGISTRY(latency_registry, .sort = "latency", .plural = "latencies");

@@ -2,8 +2,6 @@
 #include "tape_inner.h"
 #include "world_inner.h"
 
-#include "base/memory.h"
-
 #include <stdlib.h>
 
 void tape_add_input(struct world *world, uint64_t input)

@@ -1,7 +1,6 @@
 #include "message_field_change.h"
 #include "engine/seats.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

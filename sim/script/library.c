@@ -10,8 +10,6 @@
 #include <lualib.h>
 #include <math.h>
 #include <stdatomic.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define FAILURE_STEPS 100 /* of a call that may fail */

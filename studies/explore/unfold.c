@@ -8,7 +8,6 @@
 #include "engine/world.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #define COPIES_MAX 400000
 #define RULES_MAX 400

@@ -7,7 +7,6 @@
 #include "workloads/models.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define FOLDS_MAX 5

@@ -13,7 +13,6 @@
 #include <gsl/gsl_multifit_nlinear.h>
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 /* Costs that differ by less than this factor and this sum may differ by chance. */
 #define CHANCE_FACTOR 1.1

@@ -1,7 +1,6 @@
 /* See row_groups.h. */
 #include "row_groups.h"
 
-#include "tables/csv.h"
 #include "tables/headings.h"
 
 #include <stdio.h>

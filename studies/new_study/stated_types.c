@@ -6,7 +6,6 @@
 
 #include <assert.h>
 #include <stdlib.h>
-#include <string.h>
 
 #define PLAIN_COLUMNS_MAX 40 /* a wider table does not list its columns of plain numbers */
 

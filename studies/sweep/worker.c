@@ -6,7 +6,6 @@
 #include "base/memory.h"
 #include "studies/crash.h"
 
-#include <errno.h>
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>

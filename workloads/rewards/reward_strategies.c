@@ -6,8 +6,6 @@
 #include "scripts/rule_script.h"
 #include "workloads/builtin.h"
 
-#include <stdlib.h>
-
 /* The part of a merit that a term uses. */
 enum part { PART_SCORE, PART_QUALITY, PART_RELIABILITY };
 

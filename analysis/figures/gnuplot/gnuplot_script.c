@@ -13,7 +13,6 @@
 #include "base/memory.h"
 #include "figures/layout/tic_step.h"
 
-#include <assert.h>
 #include <fcntl.h>
 #include <errno.h>
 #include <math.h>

@@ -4,8 +4,6 @@
 #include "figures/layout/bars.h"
 #include "runs/study_keys.h"
 
-#include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define MAX_PANELS 4

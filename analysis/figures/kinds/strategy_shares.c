@@ -4,7 +4,6 @@
 #include "base/for_python.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define STRATEGIES_MAX (CURVES_ROWS - 1)

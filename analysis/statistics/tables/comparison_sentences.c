@@ -6,7 +6,6 @@
 #include "runs/study_keys.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 static void print_probability(FILE *out, double p)

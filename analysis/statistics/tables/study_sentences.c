@@ -4,7 +4,6 @@
 #include "statistics/influence.h"
 #include "statistics/search_limits.h"
 
-#include <math.h>
 #include <stdlib.h>
 
 #define KEY_WORDS_MAX 300

@@ -14,7 +14,6 @@
 #include "workloads/rules.h"
 #include "workloads/training_work.h"
 
-#include <math.h>
 #include <stdio.h>
 
 #define NOTED_S 2.5 /* a part that takes less in a whole run gets no warning */

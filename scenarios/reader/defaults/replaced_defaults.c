@@ -4,7 +4,6 @@
 #include "workloads/rule_program.h"
 
 #include <float.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define TOP "scenario" /* the line with the scenario's own keys */

@@ -9,7 +9,6 @@
 
 #include <errno.h>
 #include <float.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>

@@ -3,7 +3,6 @@
 
 #include "base/for_python.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -8,7 +8,6 @@
 
 #include <math.h>
 #include <stdio.h>
-#include <string.h>
 
 /* A stroke down the left edge of a digit, where almost no image has ink. */
 static const char *const edge_of_digits[] = {"0", "8", "16", "24"};

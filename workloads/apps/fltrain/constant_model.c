@@ -8,7 +8,6 @@
 #include "workloads/training_tables.h"
 
 #include <math.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 #define ROUNDING 1e-6

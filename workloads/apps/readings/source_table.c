@@ -6,8 +6,6 @@
 #include "tables/take_columns.h"
 
 #include <math.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* --- Roles --- */

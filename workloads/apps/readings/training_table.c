@@ -5,7 +5,6 @@
 #include "tables/take_columns.h"
 #include "workloads/training_tables.h"
 
-#include <stdio.h>
 #include <string.h>
 
 /* Copies the features by their names. A test file may lack some words of the training file, or have others. */

@@ -7,8 +7,6 @@
 
 #include <math.h>
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 static const char *const names[DATA_COLUMNS] = {"website", "validator", "time", "status", "latency"};
 
