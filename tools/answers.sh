@@ -48,7 +48,8 @@ END
 		--kind scaling --kpi latency_mean_s --by protocol --x validators --where node.crypto=ed25519
 	question 02-saturation "How much latency does a high load cost?" \
 		--kind pareto --by case --x workload.arrivals.rate --log y
-	follow_up 13-load "What do 1000 requests a second and sudden bursts do?" --kind series --kpi outstanding --by protocol
+	follow_up 13-load "What do 1000 requests a second and sudden bursts do?" --kind series --kpi outstanding --by protocol \
+		--where workload.arrivals=burst --xrange 4.8:6
 	question 03-optimistic "Can an optimistic path cut the cost of updates that don't conflict?" \
 		--kind line --kpi commit_mean_s --by protocol.fast_path --x workload.conflict --where workload.concurrency=off
 	question 04-liars "How many Byzantine validators corrupt the state?" --kind severity --theory

@@ -5,7 +5,7 @@
 # and the client tries again.
 #
 # Neighbours:
-#   with ten validators: --set validators=10
+#   with ten validators: --set validators=10 --set replications=20
 #   with 31 validators: --set validators=31 --set 'sweep={protocol.fast_path: [off, on], workload.concurrency: [off], workload.conflict: [0]}'
 #   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}'
 #   with one silent validator: --set 'attacks=[{kind: silent, nodes: [3]}]'

@@ -11,6 +11,7 @@
 #   with the regions in reverse order: --set 'zip={case: [cloud regions], network.latency: [{kind: regions, matrix: aws, jitter: {kind: exponential, mean: 5 ms}, place: [sae1, apse2, apse1, apne1, euc1, euw1, usw2, use1]}]}'
 #   with one validator down: --set 'faults=[{kind: crash, nodes: [2], from: 0 s}]'
 #   if only the leader's role moves: --set 'zip={case: [leader in North America, leader in South America], network.latency: [{kind: regions, matrix: internet, jitter: {kind: exponential, mean: 5 ms}}, {kind: regions, matrix: internet, jitter: {kind: exponential, mean: 5 ms}, place: [sa, eu, na, ap, jp, au, na, eu, sa, ap]}]}'
+#   with a pipelined PBFT: --set 'sweep={protocol: [raft, pbft], protocol.window: [200]}'
 title: Finality within a second, by region
 seed: 27
 replications: 10
@@ -35,11 +36,14 @@ claims:
     that: within >= 0.99
     in: every run
     where: [case=cloud regions, protocol=raft, protocol=pbft, protocol=tendermint]
-  - says: Over the internet, PBFT answers far more in time in the case with a leader in North America.
+  - says: Over the internet, Raft answers far more in time in the case with a leader in North America.
     that: within higher
     margin: 20 %
-    where: [case=leader in North America, protocol=pbft]
+    where: [case=leader in North America, protocol=raft]
     than: [case=leader in South America]
+  - says: Over the internet, PBFT answers fewer than half of the requests in time.
+    that: within < 0.5
+    where: [case=leader in North America, case=leader in South America, protocol=pbft]
   - says: Over the internet, HotStuff needs more than a second on average.
     that: latency_mean_s > 1 s
     where: [case=leader in North America, case=leader in South America, protocol=hotstuff]

@@ -24,7 +24,7 @@ sweep:
     - {kind: burst, size: 5000, every: 5 s}
     - {kind: ramp, start: 100 /s, end: 2000 /s, over: 10 s}
 record: [series]
-series: {window: 200 ms}
+series: {window: 20 ms}
 claims:
   - says: Under PBFT, a rate that rises slowly to 2000 requests a second changes the p99 latency by less than a fifth.
     that: latency_p99_s equal

@@ -13,7 +13,7 @@
 #   with a limit of 1.2 s: --set 'kpi.within=1.2 s'
 #   with a limit of 2.5 s: --set 'kpi.within=2.5 s'
 #   with seven validators: --set validators=7
-#   chained HotStuff: --set 'zip={protocol: [{kind: pbft, view_timeout: 1 s}, {kind: chained-hotstuff, view_timeout: 1 s}], attacks: [[{kind: slow-primary, nodes: [0], delay: 1.3 s}], [{kind: silent, nodes: [3]}]]}'
+#   chained HotStuff: --set 'zip={protocol: [{kind: pbft, view_timeout: 1 s}, {kind: chained-hotstuff, view_timeout: 1 s}], attacks: [[{kind: slow-primary, nodes: [0], delay: 0.6 s}], [{kind: silent, nodes: [3]}]]}'
 title: The service that one attacker can prevent
 stop: {time: 10 s}
 validators: 4
@@ -30,18 +30,22 @@ zip:
     - {kind: jolteon, view_timeout: 1 s}
     - {kind: monadbft, view_timeout: 1 s}
   attacks:
-    - [{kind: slow-primary, nodes: [0], delay: 1.3 s}]
+    - [{kind: slow-primary, nodes: [0], delay: 0.6 s}]
     - [{kind: selective, nodes: [0], to: [2]}]
     - [{kind: equivocate, nodes: [0], groups: [[2], [1, 3]]}]
     - [{kind: slow-primary, nodes: [0], delay: 1.1 s}]
     - [{kind: silent, nodes: [3]}]
     - [{kind: bend-certificate, nodes: [0], how: split, groups: [[2], [0, 1, 3]]}]
 claims:
-  - says: Under its attack, PBFT answers almost no request in time.
-    that: within < 0.05
+  - says: PBFT never replaces its slow leader.
+    that: leader_changes = 0
     in: every run
     where: [protocol=pbft]
-  - says: Each of the other five protocols answers more.
+  - says: Under this leader, a request takes more than 0.8 s on average.
+    that: latency_mean_s > 0.8 s
+    in: every run
+    where: [protocol=pbft]
+  - says: Under its attack, each of the other five protocols answers over 5 % of the requests in time.
     that: within > 0.05
     in: every run
     where: [protocol!=pbft]

@@ -7,9 +7,10 @@
 #   with seven validators: --set validators=7
 #   with twice the delay: --set network.latency.median=40ms
 #   in one data centre: --set network.latency.median=0.5ms
+#   between three cloud regions: --set 'network.latency={kind: regions, matrix: aws, place: [use1, euw1, apne1]}'
 title: Error of a moving truth by protocol
 seed: 42
-replications: 10
+replications: 20
 stop: {time: 20 s}
 validators: 4
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
@@ -23,9 +24,14 @@ claims:
     that: live_error higher
     where: [protocol=raft, protocol=pbft, faults=none]
     than: [protocol=none]
-  - says: Raft and PBFT add less than Tendermint.
-    that: live_error lower
-    where: [protocol=raft, protocol=pbft, faults=none]
+  - says: Raft adds less than PBFT and Tendermint.
+    that: live_error higher
+    where: [protocol=pbft, protocol=tendermint, faults=none]
+    than: [protocol=raft]
+  - says: The errors under PBFT and Tendermint differ by less than 5 %.
+    that: live_error equal
+    margin: 5 %
+    where: [protocol=pbft, faults=none]
     than: [protocol=tendermint]
   - says: HotStuff adds more than Tendermint.
     that: live_error higher

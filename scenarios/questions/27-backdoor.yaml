@@ -5,7 +5,7 @@
 #
 # Neighbours, also in pairs:
 #   with unequal shards: --set 'workload.shards={kind: dirichlet, alpha: 0.3}'
-#   with a Byzantine leader: --set 'attacks=[{kind: backdoor, nodes: [7, 8, 9], share: 0.5}, {kind: pick-reports, nodes: [0]}]'
+#   with a Byzantine leader: --set workload.quorum=7 --set 'attacks=[{kind: backdoor, nodes: [7, 8, 9], share: 0.5}, {kind: pick-reports, nodes: [0]}]'
 #   with the scorer `mad`: --set scorer=mad --set 'sweep={aggregator: [mean, median]}'
 #   with four attackers: --set 'attacks.0.nodes=[6, 7, 8, 9]'
 #   with a stroke in the seventh column: --set 'attacks.0.features=[6, 14, 22, 30, 38, 46, 54, 62]'
@@ -13,7 +13,7 @@
 #   with one attacker: --set 'attacks.0.nodes=[9]' --set 'sweep={aggregator: [median, {kind: foolsgold, result: mean}]}'
 #
 # Searches, with the options of `synod explore`:
-#   three attackers: --worst backdoor_success --liars 3 --runs 80 --without adaptive --set 'sweep={aggregator: [median]}'
+#   three attackers: --worst backdoor_success --liars 3 --runs 80 --without adaptive --set workload.quorum=7 --set 'sweep={aggregator: [median]}'
 title: Defences against a backdoor
 seed: 27
 replications: 6
