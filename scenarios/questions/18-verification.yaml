@@ -7,7 +7,7 @@
 # Neighbours:
 #   if wrong results look good: --set workload.plausible=75 --set replications=10
 #   with two possible answers: --set workload.answers=2 --set replications=20
-#   with 2000 jobs: --set stop.items=2000 --set replications=16 --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}'
+#   with 2000 jobs: --set stop.items=2000 --set replications=48 --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}'
 #   with 20 jobs per second: --set 'workload.arrivals.rate=20 /s' --set replications=10
 #   with ten times the stake: --set 'workload.stake=0.2 ether' --set replications=120 --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}'
 #   if two of the four validators skip their checks: --set 'attacks=[{kind: skip-check, count: 2}]' --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}'

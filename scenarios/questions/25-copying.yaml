@@ -4,7 +4,7 @@
 # the latest decision. Honest work earns a seventh of 0.1 ether, less 0.002 for the effort.
 #
 # Neighbours:
-#   with the mean: --set aggregator=mean
+#   with the mean: --set aggregator=mean --set replications=20
 #   if work costs four times as much: --set 'costs.prediction=0.00008 ether'
 #   with two copiers: --set attacks.0.count=2 --set replications=10
 #   with three copiers: --set attacks.0.count=3
