@@ -8,6 +8,7 @@
 #include "base/text_wrap.h"
 #include "lab/run.h"
 #include "lab/server_costs.h"
+#include "engine/fault.h"
 #include "protocols/graph_events.h"
 #include "protocols/questions.h"
 #include "scenarios/as_data.h"
@@ -242,7 +243,12 @@ static void add_free_cpus(const struct scenario_file *file, size_t point, struct
 /* A longer run has more items that no fault has touched, or more after a crash. */
 static void add_length_with_faults(const struct scenario *scenario, size_t point, struct point_settings *settings)
 {
-	if (scenario->stop.is_default && scenario->faults.n > 0 && scenario->stop.arrivals_ns != SIM_NEVER) {
+	bool is_timed = false;
+	for (size_t i = 0; i < scenario->faults.n; i++) {
+		const struct fault_common *fault = scenario->faults.values[i].settings;
+		is_timed |= fault->from_ns > 0 || fault->until_ns != SIM_NEVER;
+	}
+	if (scenario->stop.is_default && is_timed && scenario->stop.arrivals_ns != SIM_NEVER) {
 		char length[32];
 		duration_print(scenario->stop.arrivals_ns, length, sizeof(length));
 		unstated_add(
