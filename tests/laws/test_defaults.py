@@ -28,6 +28,7 @@ SIZES = ["latency_mean_s", "latency_p99_s", "throughput_per_s", "outage_max_s", 
 PROPORTIONS = ["corruption_rate", "false_accept_rate", "honest_reject_rate", "accuracy", "backdoor_success",
                "divergence", "reward_of_attackers"]
 PROPORTION_MIN = .005
+SHORT = {"stop": {"arrivals": "15 s"}}  # A minute would dilute the effect of one fault below the threshold.
 ENTRY = re.compile(r"^(?:defaults that .*?:|-) `([a-z_.0-9]+)` (?:of the \S+ attack )?is (.*)", re.MULTILINE)
 AMOUNT = re.compile(r"\[[^]]*\]|[\d.]+(?: [mu]?s\b)?")
 # Other values of the keys whose default is no amount, or whose multiples would be invalid.
@@ -52,7 +53,8 @@ def draw_system(rng):
                 "workload": {"kind": "requests"} | rng.choice([
                     {}, {}, {"clients": rng.randint(2, 20)}, {"arrivals": f"{draw_between(rng, 10, 500)} /s"}])}
     return scenario | rng.choice([
-        {"faults": [draw_fault(rng, n)]}, {"faults": [draw_fault(rng, n)]}, {"attacks": [draw_attack(rng, n)]},
+        {"faults": [draw_fault(rng, n)]} | SHORT, {"faults": [draw_fault(rng, n)]} | SHORT,
+        {"attacks": [draw_attack(rng, n)]},
         {"network": rng.choice([{"loss": draw_between(rng, .005, .1)}, {"latency": {"kind": "regions"}},
                                 {"bandwidth": f"{draw_between(rng, 1, 100)} Mbit/s"}])}])
 

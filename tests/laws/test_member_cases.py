@@ -40,6 +40,7 @@ class WithFiles(unittest.TestCase):
         lines = [["truth"] + [f"s{node}" for node in range(len(rows[0]) - 1)]] + rows
         data = self.write("t.csv", "".join(",".join(map(str, line)) + "\n" for line in lines))
         return {"validators": len(rows[0]) - 1, "protocol": "pbft", "scorer": "mad", "aggregator": "mean",
+                "defaults": {"protocol pbft": {"window": 200}},
                 "workload": {"kind": "readings", "data": data, "quorum": "n",
                              "arrivals": {"kind": "regular", "rate": "1 /s"}} | keys, "stop": {"items": len(rows)}}
 
@@ -184,10 +185,12 @@ class Notes(unittest.TestCase):
                     self.assertEqual((done.returncode, "is cancelled" in done.stderr), (0, m == 3 and not stated), rule)
 
     def test_the_estimate_follows_the_first_members(self):
-        scenario = PARCELS | {"workload": "dimweight", "membership": FIRST_FOUR}
-        for rule, is_slow in ((FIRST_FOUR, False), ("steps", True)):
+        scenario = PARCELS | {"workload": "dimweight", "membership": FIRST_FOUR, "stop": {"items": 1000000}}
+        minutes = []
+        for rule in FIRST_FOUR, "steps":
             done = synod("check", "-", scenario=scenario | {"validators": 120, "membership": rule})
-            self.assertEqual("million messages" in done.stderr, is_slow)
+            minutes.append(int(done.stderr.split("roughly ")[1].split()[0]))
+        self.assertLess(*minutes)
 
 
 class Steps(unittest.TestCase):

@@ -10,7 +10,7 @@ from studies import Study  # noqa: E402
 
 PARCELS = {"validators": 4, "protocol": "pbft", "replications": 1, "network": {"latency": "10 ms"},
            "workload": {"kind": "dimweight", "quorum": 3, "arrivals": {"kind": "regular", "rate": "2 /s"}},
-           "stop": {"items": 8}, "record": ["decisions"]}
+           "stop": {"items": 8}, "record": ["decisions"], "defaults": {"protocol pbft": {"window": 200}}}
 SLOW = {"kind": "slow-node", "nodes": [3], "delay": "200 ms"}
 
 
@@ -225,7 +225,8 @@ class Overloads(unittest.TestCase):
     def test_refused_requests_are_repeated_in_time(self):
         """The queue takes a third of a burst at once, after 0.5 s and after 1.5 s. Each third then takes 0.3 s."""
         bursts = {"arrivals": {"kind": "burst", "size": 300, "every": "6 s"}, "queue": 100, "client_timeout": "500 ms"}
-        row = row_of(self.FULL | {"workload": self.FULL["workload"] | bursts, "stop": {"time": "11 s"}})
+        row = row_of(self.FULL | {"workload": self.FULL["workload"] | bursts, "stop": {"time": "11 s"},
+                                  "protocol": {"kind": "pbft", "window": 200}})
         self.assertLess(row["latency_max_s"], 1.9)
 
     def test_requests_at_a_crashed_validator_wait_for_one_timeout(self):

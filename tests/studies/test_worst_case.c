@@ -131,7 +131,7 @@ TEST(test_a_cliff_is_approached)
 TEST(test_automatic_delays_and_lists_are_varied)
 {
 	static const char frame[] =
-		"validators: 4\nprotocol: {kind: pbft, view_timeout: 300 ms}\nnetwork: {latency: 5 ms}\n"
+		"validators: 4\nprotocol: {kind: pbft, window: 200, view_timeout: 300 ms}\nnetwork: {latency: 5 ms}\n"
 		"workload: {kind: requests, clients: 2, client_timeout: 400 ms}\nstop: {items: 6}\n";
 	struct study *study = study_open("%s", frame);
 	const struct worst_case_request request = {.file = study->file,
