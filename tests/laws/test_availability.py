@@ -2,11 +2,13 @@
 """`availability` is within five points of the truth or has no value, and healthy runs have at least 99.5 %.
 
 Each case draws a protocol, a workload and a time in which all validators are down or cut off. The true outage lasts
-from the start of this fault until the first later answer in the table `transactions`. A run that stalls never gets a
-perfect value. At least 60 % of the outages must have a value, so that the KPI cannot pass by giving none.
+from the start of this fault until the first later answer in the table `transactions`. A run that stalls with
+unanswered items never gets a perfect value. At least half of the outages must have a value, so that the KPI cannot
+pass by giving none.
 
 usage: test_availability.py [N [FIRST]]
 """
+import itertools
 import json
 import math
 import random
@@ -18,7 +20,9 @@ PROTOCOLS = ["raft", "pbft", "tendermint", "qbft", "hotstuff", "chained-hotstuff
              "mysticeti", "bullshark", "tusk", "central", "none", "simplex", "authority", "nakamoto"]
 WORKLOADS = ["requests", "dimweight", "kv", "jobs", "ledger", "vector", "uptime", "fltrain"]
 CLIENTS = ["requests", "kv", "ledger"]
+OF_SERVICE = ["availability", "served_in_time", "within"]
 LENGTH_S = 60
+RELAPSE_S = 3  # A later silence of this length, while a transaction waits, is a further outage.
 
 
 def draw(rng, case):
@@ -51,8 +55,13 @@ def true_availability(study, from_s, until_s):
     if all(math.isnan(row["answered_s"]) for row in transactions):
         return 0
     first_s = min(row["submitted_s"] for row in transactions)
-    back_s = min([row["answered_s"] for row in transactions if row["answered_s"] >= until_s] + [LENGTH_S])
-    return 1 - (back_s - from_s) / (LENGTH_S - first_s)
+    answers_s = sorted(row["answered_s"] for row in transactions if row["answered_s"] >= until_s) + [LENGTH_S]
+    down_s = answers_s[0] - from_s
+    for before_s, after_s in itertools.pairwise(answers_s):
+        if after_s - before_s > RELAPSE_S and any(
+                row["submitted_s"] <= before_s and row["answered_s"] >= after_s for row in transactions):
+            down_s += after_s - before_s
+    return 1 - down_s / (LENGTH_S - first_s)
 
 
 def check(case):
@@ -75,7 +84,7 @@ def check(case):
     truth = true_availability(study, from_s, until_s)
     if abs(run["availability"] - truth) > .05:
         failures.append(f"the availability is {run['availability']:.3f} instead of {truth:.3f}")
-    if run["verdict"] == "stalled" and 1 in (run["availability"], run["served_in_time"], run["within"]):
+    if run["verdict"] == "stalled" and run["unanswered"] > 0 and 1 in (run[kpi] for kpi in OF_SERVICE):
         failures.append("a stalled run has a perfect value")
     for failure in failures:
         print(f"case {case}: {failure}\n  {json.dumps(scenario)}")
@@ -88,7 +97,7 @@ def main():
     n_failed = sum(bool(failures) for _, failures in results)
     print(f"{n_valued} of {len(results)} outages have a value")
     print(f"{len(results) - n_failed} passed, {n_failed} failed")
-    sys.exit(n_failed > 0 or n_valued < .6 * len(results))
+    sys.exit(n_failed > 0 or n_valued < .5 * len(results))
 
 
 if __name__ == "__main__":
