@@ -14,7 +14,7 @@
 static const char scenario[] =
 	"title: '</script><script>alert(1)</script> <!-- \"a\" & \\'\n"
 	"validators: 7\n"
-	"protocol: {kind: pbft, view_timeout: 300 ms}\n"
+	"protocol: {kind: pbft, window: 200, view_timeout: 300 ms}\n"
 	"stop: {items: 400}\n"
 	"network: {latency: {kind: normal, mean: 10 ms, sd: 2 ms}}\n"
 	"workload: {kind: requests, arrivals: {kind: poisson, rate: 100 /s}, client_timeout: 100 ms}\n"
