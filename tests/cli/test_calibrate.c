@@ -28,7 +28,7 @@ static struct output calibrated(const char *network, const char *more)
 {
 	char scenario[1024];
 	snprintf(scenario, sizeof(scenario),
-		"seed: 7\nvalidators: 5\nprotocol: pbft\nstop: {items: 500}\n"
+		"seed: 7\nvalidators: 5\nprotocol: pbft\ndefaults: {protocol pbft: {window: 200}}\nstop: {items: 500}\n"
 		"network: {%s}\nworkload: {kind: kv, clients: 4, size: 4 KiB}\n%s",
 		network, more);
 	write_file("known.yaml", scenario);
@@ -143,8 +143,9 @@ TEST(certificates_are_told)
 {
 	expect("$SYNOD trace small.yaml --set protocol=hotstuff --set seed=2 -o shown.csv && $SYNOD calibrate shown.csv", 0,
 		"Disagrees: decide takes");
-	expect("$SYNOD trace small.yaml --set protocol=pbft --set stop.items=400 -o own.csv && $SYNOD calibrate own.csv", 0,
-		"pre-prepare costs its receiver 80 us more. If it contains signatures of others");
+	expect(
+		"$SYNOD trace small.yaml --set protocol=pbft --set protocol.window=200 --set stop.items=400 -o own.csv && $SYNOD calibrate own.csv",
+		0, "pre-prepare costs its receiver 80 us more. If it contains signatures of others");
 }
 
 /* What a protocol does in step piles up like work: not to be taken for it. */
