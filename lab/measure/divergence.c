@@ -151,7 +151,7 @@ static double divergence(const struct measured *run)
 }
 
 static const struct kpi kpis[] = {
-	{KPI(SHARE, "divergence", "diverging items", divergence), .share_of = "items",
+	{KPI(SHARE, "divergence", "diverging items", divergence), .importance = KPI_OUTCOME, .share_of = "items",
 		.shown = {.heading = "diverged", .decimals = 4, .not_zero = true, .not_exchanged = true},
 		.help =
 			"fraction of items on which honest replicas disagree, because two of them reached different "
