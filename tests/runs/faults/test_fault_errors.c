@@ -66,7 +66,7 @@ TEST(errors)
 		{"central", "{kind: rule, from_nodes: 1, action: replace}",
 			"is replace, which this protocol does not support: its messages cannot be forged"},
 		{"raft", "{kind: slow-node, nodes: 1, factor: 2}",
-			"is 0 s, and `factor` has no effect because messages, models and rules cost no time: set a delay, such as 1 ms"},
+			"is 0 s, and `factor` has no CPU cost to multiply: set a delay, such as 1 ms. To slow down a node's training, list a time for each node in `workload.compute`"},
 		{"raft", "{kind: slow-link, delay: 20}", "faults.0.delay is a duration and needs a unit, got 20"},
 		{"raft", "{kind: slow-link, delay: {kind: uniform, min: 2 ms, max: 1 ms}}", "max must be at least min"},
 		{"raft", "{kind: partition, groups: [[0, 4]]}", "there is no validator 4"},
