@@ -8,7 +8,8 @@ appearances, and appear in half of the cases where it helps. N cases are drawn f
   predictions and rejects at most a tenth of the honest ones, while it accepted more than half by default.
 - If a training ends with a higher loss than it began with, a lower `workload.rate` helps if it ends this, and costs at
   most two points of accuracy. The same holds for `aggregator: mean`. If the note advises both, the case may take both.
-- Under a partition, naming `view_timeout` helps if a quarter of it shortens the outage by a tenth.
+- Under a partition, naming `view_timeout` helps if a quarter of it lowers the mean latency by 15 %. This is three
+  quarters of the 20 % from which the note appears.
 - If a tenth of the decisions are corrupted, a run without attackers helps if it has over half as many corrupted ones.
 
 Usage: test_blame.py [N [FIRST]]. $SYNOD is the program."""
@@ -112,7 +113,7 @@ def try_partition(rng):
                             "from": "2 s", "lasts": f"{draw_between(rng, .5, 6)} s"}]}
     usual, notes = run(scenario)
     hasty = run(scenario, "--set", "protocol.view_timeout=250ms")[0]
-    helps = mean(hasty, "outage_max_s") <= .9 * mean(usual, "outage_max_s")
+    helps = mean(hasty, "latency_mean_s") <= .85 * mean(usual, "latency_mean_s")
     return scenario, "the default `protocol.view_timeout`" in notes, helps
 
 
