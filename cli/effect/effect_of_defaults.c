@@ -21,6 +21,9 @@
 struct outcome {
 	bool has_changed, has_printed;
 	struct note_phrase untried; /* a list of keys */
+	struct key_outcome {        /* of the present key, at either of its other values */
+		bool is_tried, is_printed, is_doubtful;
+	} key;
 };
 
 /* One default at one of its other values. */
@@ -113,9 +116,8 @@ static bool try_one(struct study *study, const struct trial *trial, double risk,
 	fflush(stdout);
 	outcome->has_printed |= changes.n_lines > 0;
 	outcome->has_changed |= changes.n_conclusions > 0;
-	if (changes.n_doubtful > 0 && changes.n_lines == 0) {
-		add_key(&study->carried, trial->key);
-	}
+	outcome->key.is_printed |= changes.n_lines > 0;
+	outcome->key.is_doubtful |= changes.n_doubtful > 0;
 	summary_destroy(summary);
 	return true;
 }
@@ -126,7 +128,7 @@ static void tell_of_crash(struct outcome *outcome, const struct trial *trial, co
 	describe(trial, heading);
 	printf("\n%s:\n  run %llu crashed: %s\n", heading, (unsigned long long)crash->run, crash->reason);
 	fflush(stdout);
-	outcome->has_printed = outcome->has_changed = true;
+	outcome->has_printed = outcome->has_changed = outcome->key.is_printed = true;
 }
 
 /* The results in which summary_print_changes looks for changes. */
@@ -170,11 +172,22 @@ static void conclude(const struct study *study, const struct outcome *outcome)
 	text_wrap_end(&wrapping, 0);
 }
 
+/* Enters the key in the conclusion after its last trial. An effect at one value leaves no doubt about the key. */
+static void finish_key(struct study *study, const char *key, struct outcome *outcome)
+{
+	if (!outcome->key.is_tried) {
+		add_key(&outcome->untried, key);
+	} else if (outcome->key.is_doubtful && !outcome->key.is_printed) {
+		add_key(&study->carried, key);
+	}
+	outcome->key = (struct key_outcome){};
+}
+
 static int try_all(struct study *study, const struct acted_defaults *defaults, struct outcome *outcome)
 {
 	const struct scenario_file *file = study->request->file;
 	const size_t n_trials = DEFAULT_SIDES * defaults->n, n_earlier = study->n_earlier;
-	bool good = true, is_tried = false;
+	bool good = true;
 	for (size_t i = 0; i < n_trials && good; i++) {
 		const struct trial trial = prepare(file, defaults->list[i / DEFAULT_SIDES].key, i % DEFAULT_SIDES);
 		study->n_begun = i + 1;
@@ -183,9 +196,9 @@ static int try_all(struct study *study, const struct acted_defaults *defaults, s
 		} else if (i >= n_earlier && trial.n_changed > 0) {
 			good = try_one(study, &trial, TRIALS_RISK / (double)n_trials, outcome);
 		}
-		is_tried = trial.n_changed > 0 || (is_tried && trial.side == DEFAULT_HIGHER);
-		if (!is_tried && trial.side == DEFAULT_HIGHER) {
-			add_key(&outcome->untried, trial.key);
+		outcome->key.is_tried |= trial.n_changed > 0;
+		if (trial.side == DEFAULT_HIGHER) {
+			finish_key(study, trial.key, outcome);
 		}
 		for (size_t point = 0; point < scenario_n_points(file); point++) {
 			scenario_close(trial.variants[point]);

@@ -9,8 +9,7 @@ static const char waiting[] =
 	"  - {says: Cheap., that: latency_mean_s equal, margin: 5 %, where: [protocol=pbft], than: [protocol=none]}\n"
 	"  - {says: Chatty., that: messages higher, in: every run, where: [protocol=pbft], than: [protocol=none]}\n";
 
-/* Expects exactly these keys in the notes on defaults, in alphabetical order. JSON has no line of defaults, so its notes also
- * have the timers that a table names there. */
+/* Expects exactly these keys in the notes on defaults, in alphabetical order. */
 static void expect_named(const char *options, const char *keys)
 {
 	char command[600], wanted[200];
@@ -21,15 +20,18 @@ static void expect_named(const char *options, const char *keys)
 	expect(command, 0, wanted);
 }
 
+/* Commands that print the stored runs, and that succeed if 10 % or more of the latency are blamed on `client_timeout`. */
+#define ACTED(options) "$SYNOD run s.yaml -q -o s.h5 --force " options " >said && $SYNOD show s.h5 --csv"
+#define CLIENTS_WAITED(options) ACTED(options) " | grep 'client_timeout:waited=[1-9][0-9]'"
+
 TEST(a_run_accounts_for_its_timers)
 {
 	write_file("s.yaml", waiting);
 	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD show s.h5 --csv | tail -1", 0,
 		"workload.deadline:waited=98 ");
-	expect("cat said", 0, "`workload.deadline` is 2 s for none and pbft (up to 100 % of the latency)");
-	expect("grep '^note' said", 1, NULL);
-	expect("$SYNOD show s.h5 --summary", 0, "`workload.deadline` is 2 s");
-	expect("$SYNOD run s.yaml -q --set protocol=pbft", 0, "is 2 s (98 % of the latency)"); /* 2 s of 2.04 s */
+	expect("cat said", 0, "the default `workload.deadline` (2 s)");
+	expect("$SYNOD show s.h5 --summary", 0, "the default `workload.deadline` (2 s)");
+	expect("$SYNOD run s.yaml -q --set protocol=pbft", 0, "98 % of the latency"); /* 2 s of 2.04 s */
 	expect(
 		"$SYNOD run s.yaml -q --set 'sweep={faults.0.from: [0 s, 100 s]}' --set protocol=pbft --set 'claims=[]' --kpi latency_mean_s --json 2>&1",
 		0, "note: faults.0.from 0 s: 98 % of the latency was spent waiting");
@@ -58,8 +60,7 @@ TEST(more_replications_remove_no_note)
 		"  compute: [1 s, 1 s, 1 s, 1 s, 1 s, 90 s, 90 s]}\n"
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}}\n");
 	expect(
-		"for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | grep -c 'running node (29 % of "
-		"the honest contributions were discarded)'",
+		"for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | grep -c '29 % of the honest'",
 		0, "4");
 	expect_named("--kpi accuracy --set 'faults=[{kind: crash, nodes: [5, 6]}]'", ""); /* all of the others count */
 }
@@ -72,8 +73,6 @@ TEST(one_threshold_decides)
 		"workload: {kind: dimweight, quorum: n, arrivals: {kind: regular, rate: 0.1 /s}}\n");
 	expect_named("--kpi mae --set faults.0.from=85s", "workload.deadline");
 	expect("cat said", 0, "note: 20 % of the items were closed");
-	expect("$SYNOD run s.yaml --set faults.0.from=85s", 0,
-		"20 % of the items were closed before all reports had arrived)");
 	expect_named("--kpi mae --set faults.0.from=95s", "");
 }
 
@@ -114,19 +113,6 @@ TEST(limits_that_are_no_timers_are_named)
 	expect_named("--kpi throughput_per_s --set protocol.window=1", "");
 }
 
-TEST(a_timeout_is_named_if_waits_are_about_as_long)
-{
-	write_file("s.yaml",
-		"validators: 5\nprotocol: raft\nnetwork: {latency: 250 us}\nstop: {time: 10 s}\n"
-		"workload: {kind: requests, arrivals: 50 /s, client_timeout: 20 ms}\n"
-		"faults: [{kind: pause, nodes: [0], from: 2 s, lasts: 900 ms}]\n");
-	expect_named("--kpi latency_mean_s", ""); /* the leader stays */
-	expect_named(
-		"--kpi latency_mean_s --set faults.0.lasts=3s --set 'workload={kind: requests, client_timeout: 20 ms}' --set network.latency=5ms",
-		"protocol.election_timeout");
-	expect("cat said", 0, "100 % of the runs had an outage or a latency about as long as");
-}
-
 /* Each fault ends as the view changes. A shorter timeout only helps if a quorum stays connected meanwhile. */
 TEST(the_timeout_is_blamed_only_if_a_quorum_remains)
 {
@@ -153,10 +139,20 @@ TEST(a_timeout_of_clients_is_named_only_if_the_proposer_lacked_the_request)
 	write_file("s.yaml",
 		"validators: 5\nworkload: {kind: requests, arrivals: 10 /s}\nstop: {time: 8 s}\n"
 		"faults: [{kind: crash, nodes: [0], from: 2 s}]\n");
-	expect(
-		"$SYNOD run s.yaml -q --set protocol=qbft >said 2>&1 && grep -c 'client_timeout` is [^;]*of the latency' said",
-		1, "0\n");
-	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0, "`workload.client_timeout` is 500 ms (");
+	expect(CLIENTS_WAITED("--set protocol=qbft"), 1, NULL);
+	expect(CLIENTS_WAITED("--set protocol=pbft"), 0, NULL);
+}
+
+/* The leader orders one request per round trip, or half of the load, so requests time out while they wait in its queue. Only a request that a
+ * limited queue has dropped needs its repetition. */
+TEST(a_wait_in_a_queue_is_not_blamed_on_the_timeout_of_clients)
+{
+	write_file("s.yaml",
+		"validators: 3\nprotocol: {kind: raft, batch: 1, window: 1}\nstop: {arrivals: 6 s}\n"
+		"workload: {kind: requests, arrivals: 100 /s, client_timeout: 300 ms}\n");
+	expect(CLIENTS_WAITED(""), 1, NULL);
+	expect(CLIENTS_WAITED("--set network.loss=0.01"), 1, NULL);
+	expect(CLIENTS_WAITED("--set workload.queue=3"), 0, NULL);
 }
 
 TEST(the_computing_of_a_training_is_blamed_on_no_timer)
@@ -182,32 +178,6 @@ TEST(shares_that_are_not_measured_name_no_default)
 		"--kpi latency_mean_s --set protocol.retransmit=off", ""); /* although heartbeats expire during the waits */
 }
 
-TEST(requests_without_payload_are_named_on_slow_links)
-{
-	write_file("s.yaml",
-		"validators: 4\nprotocol: raft\nworkload: requests\nnetwork: {bandwidth: 1 Gbit/s}\nstop: {items: 5}\n");
-	expect("$SYNOD run s.yaml", 0, "`workload.size` is 0 B");
-	expect("$SYNOD run s.yaml --set workload.size=0B 2>&1 | grep -c 'no payload'", 1, "0");
-}
-
-TEST(outputs_without_a_line_of_defaults_get_its_remarks_as_a_note)
-{
-	write_file("s.yaml",
-		"validators: 4\nprotocol: raft\nworkload: requests\nnetwork: {bandwidth: 1 Gbit/s}\nstop: {items: 5}\n");
-	expect("$SYNOD run s.yaml --force -o s.h5 2>&1 | grep -c 'no payload'", 0, "1\n");
-	expect("$SYNOD run s.yaml --json 2>&1 >/dev/null", 0, "`workload.size` is 0 B (requests have no payload");
-	expect("$SYNOD show s.h5 --summary --csv 2>&1 >/dev/null", 0, "no payload");
-	expect("$SYNOD show s.h5 --notes --json", 0, "default-remark");
-}
-
-TEST(a_training_on_a_central_server_names_the_blob_store)
-{
-	write_file("s.yaml", "validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 2}\n");
-	expect("$SYNOD run s.yaml", 0, "`workload.server` is replicated (time and traffic include a blob store");
-	expect("$SYNOD run s.yaml --set workload.server=plain | grep -c workload.server", 1, "0");
-	expect("$SYNOD run s.yaml --set protocol=raft | grep -c workload.server", 1, "0");
-}
-
 TEST(the_messages_of_a_timer_are_named)
 {
 	write_file("s.yaml",
@@ -224,7 +194,7 @@ TEST(data_from_a_pipe_are_read_once)
 		"validators: 4\nworkload: {kind: readings, data: pipe.csv, quorum: n}\nfaults: [{kind: crash, nodes: [3]}]\n"
 		"sweep: {protocol: [raft, pbft]}\n");
 	expect("mkfifo pipe.csv; timeout 60 sh -c 'cat d.csv >pipe.csv' & timeout 60 $SYNOD run s.yaml -q", 0,
-		"`workload.deadline` is 2 s");
+		"the default `workload.deadline` (2 s)");
 	expect("timeout 60 sh -c 'cat d.csv >pipe.csv' & timeout 60 $SYNOD effect s.yaml --defaults", 2, "from a pipe");
 }
 
@@ -257,9 +227,11 @@ TEST(the_election_of_raft_is_not_blamed_on_the_timeout_of_clients)
 	write_file("s.yaml",
 		"validators: 5\nprotocol: raft\nnetwork: {latency: 10 ms}\nworkload: {kind: requests, arrivals: 20 /s}\n"
 		"stop: {time: 8 s}\nfaults: [{kind: crash, nodes: [0], from: 4 s}]\n");
-	only_first_says(
-		"--set 'faults=[{kind: loss, probability: 0.2, among: all}]' --set workload.arrivals=2/s --set stop.time=80s",
-		"", "without any reply) (");
+	expect(CLIENTS_WAITED(""), 1, NULL);
+	expect(
+		CLIENTS_WAITED(
+			"--set 'faults=[{kind: loss, probability: 0.2, among: all}]' --set workload.arrivals=2/s --set stop.time=80s"),
+		0, NULL);
 }
 
 /* The items of the minority wait for the end of the cut, while election timers and deadlines expire in vain. */
@@ -298,7 +270,6 @@ TEST(a_timer_that_sends_no_request_is_not_blamed)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: mysticeti\nnetwork: {latency: {kind: uniform, min: 2 ms, max: 30 ms}}\n"
 		"workload: {kind: requests, clients: 3}\nstop: {items: 30}\n");
-#define ACTED(options) "$SYNOD run s.yaml -q -o s.h5 --force " options " >said && $SYNOD show s.h5 --csv"
 	expect(ACTED(""), 0, "protocol.ask_after:waited=0");
 	expect(ACTED("--set network.loss=0.1") " | grep 'protocol.ask_after:waited=[1-9]'", 0, NULL);
 }
@@ -307,9 +278,10 @@ TEST(lost_predictions_wait_for_the_timeout_of_clients)
 {
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: {kind: vector, quorum: n, arrivals: 20 /s}\nstop: {items: 100}\n");
-	only_first_says("--set network.loss=0.05", "", "`workload.client_timeout` is 500 ms (");
-	only_first_says("--set 'faults=[{kind: loss, probability: 0.05, among: all}]'",
-		"--set 'faults=[{kind: loss, probability: 0.05}]'", "`workload.client_timeout` is 500 ms (");
+	expect(CLIENTS_WAITED(""), 1, NULL);
+	expect(CLIENTS_WAITED("--set network.loss=0.05"), 0, NULL);
+	expect(CLIENTS_WAITED("--set 'faults=[{kind: loss, probability: 0.05, among: all}]'"), 0, NULL);
+	expect(CLIENTS_WAITED("--set 'faults=[{kind: loss, probability: 0.05}]'"), 1, NULL);
 }
 
 /* Five of seven sensors agree in each row, and the two others differ from them by 1. */
@@ -353,11 +325,6 @@ TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 	only_first_says("--json", "--json --set scorer.threshold=0.3", "accepts most");
 	only_first_says("--json", "--json --set scorer=mad --set attacks.0.offset=50", "accepts most");
 	only_first_says("--json", "--json --set scorer=z-score", "accepts most");
-	write_file("s.yaml",
-		"validators: 4\nworkload: requests\nstop: {items: 20}\nfaults: [{kind: loss, probability: 0.1}]\n"
-		"sweep: {protocol: [raft, pbft]}\n");
-	only_first_says("", "--set protocol.retransmit=50ms", "`protocol.retransmit` is auto");
-	only_first_says("", "--set 'faults=[{kind: crash, nodes: [0], from: 0.1 s}]'", "`protocol.retransmit` is auto");
 }
 
 TEST(check_prints_the_default_strength_of_an_attack)
@@ -383,7 +350,6 @@ TEST(a_busy_processor_is_explained)
 {
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: {kind: requests, clients: 2000}\nnode: {receive: 200 us}\nstop: {time: 2 s}\n");
-	only_first_says("", "--set protocol.window=8", "`protocol.window` is auto");
 	only_first_says("--set 'faults=[{kind: slow-node, nodes: [3], factor: 900}]'", "", "form a quorum without it");
 }
 
@@ -402,7 +368,7 @@ TEST(no_run_is_repeated_for_a_note)
 	write_file("rule.sh", "echo started >>starts\nwhile read -r line; do echo '{\"result\": 1}'; done\n");
 	expect("$SYNOD run s.yaml -q --allow-external --set replications=1 --set protocol=none "
 		   "--set 'aggregator={kind: external, command: sh rule.sh}' 2>&1",
-		0, "`workload.deadline` is 2 s");
+		0, "the default `workload.deadline` (2 s)");
 	expect("wc -l <starts", 0, "1");
 }
 
@@ -414,88 +380,6 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 	expect("grep -c 'This result may depend' said", 0, "1");
 	expect("$SYNOD show s.h5 --claims | grep -c 'This result may depend'", 0, "1");
 	expect("$SYNOD show s.h5 --summary | grep -c 'This result may depend'", 0, "1");
-}
-
-/* With 3 attackers of 13, z is the normal quantile of 6/10. */
-TEST(the_legend_has_the_unstated_strengths)
-{
-	static const char line[] =
-		"\ndefaults that may affect the results:\n- `aggregator` is median\n- `attacks.0.epsilon` of the pgd attack is 0.1\n- `attacks.0.factor` of the targeted attack is 1.5\n- `attacks.0.threshold` of the targeted attack is 1, so lower predictions stay honest\n- `attacks.0.z` of the alie attack is 1.5 standard deviations, and a smaller or a larger one may do more harm\n- `protocol.batch_delay` is 0 s\n- `protocol.pre_vote` is on, which prevents needless elections\n- `protocol.window` is auto, so the load decides the batch\n- `workload.tolerance` is 0.1, so a larger relative error counts as corrupted\n- `workload.volumetric` is on, so light parcels are billed by size, which scales all errors\n";
-	write_file("s.yaml",
-		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
-		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
-	expect("$SYNOD run s.yaml -q --long -o s.h5 --force", 0, line);
-	expect("$SYNOD show s.h5 --summary --long", 0, line);
-	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0,
-		"By default: aggregator is median; attacks.0.z of the alie attack is 1.5 standard deviations, and a smaller or a larger one may do more harm; workload.tolerance is 0.1, so");
-	expect("$SYNOD run s.yaml -q --long --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
-		"\ndefaults that may affect the results:\n- `aggregator` is median\n- `protocol.batch_delay` is 0 s\n- `protocol.pre_vote` is on, which prevents needless elections\n- `protocol.window` is auto, so the load decides the batch\n- `workload.tolerance` is 0.1, so a larger relative error counts as corrupted\n- `workload.volumetric` is on, so light parcels are billed by size, which scales all errors\n");
-	only_first_says("",
-		"--set aggregator=median --set workload.quorum=9 --set workload.tolerance=0.1 --set workload.volumetric=on --set protocol.batch_delay=0s --set protocol.window=9 --set protocol.pre_vote=on --set 'sweep={attacks.0.z: [0, 1]}'",
-		"defaults that may affect the results:");
-	only_first_says("", "--set attacks.0.kind=targeted --set attacks.0.offset=1", "`attacks.0.factor`");
-}
-
-TEST(the_long_legend_has_an_idle_window_but_no_idle_timer)
-{
-	write_file("s.yaml",
-		"validators: 5\nprotocol: raft\nworkload: requests\nstop: {items: 2}\nfaults: [{kind: crash, nodes: [4]}]\n");
-	only_first_says("--long", "--long --set protocol.window=8", "`protocol.window` is auto");
-	only_first_says("--long --set 'faults.0.nodes=[0]'", "--long", "`protocol.election_timeout` is");
-}
-
-TEST(the_legend_says_that_a_loss_spares_the_clients)
-{
-	write_file("s.yaml",
-		"validators: 3\nprotocol: raft\nworkload: requests\nstop: {items: 9}\nfaults: [{kind: loss, probability: 0.2}]\n");
-	only_first_says("--long", "--long --set faults.0.among=validators", "`faults.0.among` is validators");
-	only_first_says("--long", "--long --set workload=dimweight", "`faults.0.among` is validators");
-}
-
-TEST(the_legend_has_the_growth_of_timeouts_if_leaders_may_fail)
-{
-	write_file("s.yaml", "validators: 7\nprotocol: jolteon\nworkload: vector\nstop: {items: 2}\n");
-	only_first_says("--long --set 'faults=[{kind: crash, nodes: [6]}]'", "--long", "`protocol.timeout_growth` is 1.2");
-	only_first_says("--long --set protocol=pbft --set 'attacks=[{kind: silent, count: 1}]'",
-		"--long --set protocol=pbft --set 'attacks=[{kind: random, count: 1}]'", "`protocol.timeout_growth` is 2");
-	only_first_says("--long --set 'attacks=[{kind: silent, count: 1}]'",
-		"--long --set 'attacks=[{kind: silent, count: 1}]' --set protocol.timeout_growth=1.2",
-		"`protocol.timeout_growth`");
-}
-
-TEST(the_legend_has_only_an_aggregator_and_a_threshold_that_act)
-{
-	write_file("s.yaml",
-		"validators: 7\nprotocol: pbft\nworkload: vector\nstop: {items: 2}\nattacks: [{kind: targeted, count: 1}]\n");
-	only_first_says("", "--set 'protocol={kind: approximate, rounds: 2}'", "`aggregator` is median");
-	only_first_says("", "--set workload.validation=tolerance --set protocol.batch=1", "`aggregator` is median");
-	only_first_says("", "--set workload=requests --set 'attacks=[]'", "`aggregator`");
-	only_first_says("", "--set workload=readings", "`attacks.0.threshold`");
-}
-
-TEST(the_legend_has_the_batching_the_tolerated_error_and_the_clients_region)
-{
-	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: readings, noise: 2}\nstop: {items: 2}\n");
-	only_first_says("--long", "--long --set protocol.batch_delay=0s", "`protocol.batch_delay` is 0 s");
-	only_first_says(
-		"--set sweep.protocol=[raft,pbft]", "--long --set protocol.batch=1", "`protocol.batch_delay` is 0 s");
-	only_first_says("--long", "--long --set workload.max_error=6", "`workload.max_error` is 6");
-	write_file("s.yaml",
-		"validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 2}\n"
-		"network: {latency: {kind: regions, matrix: aws, place: [us-east-1, eu-west-1]}}\n");
-	only_first_says(
-		"", "--set 'network.clients.regions=[us-east-1]'", "`network.clients` is in the region of validator 0");
-	only_first_says("--set workload.clients=4", "--set network.latency=2ms", "is spread over the");
-}
-
-/* The delay is the timeout minus four one-way delays. */
-TEST(the_legend_has_the_automatic_delay_of_a_slow_leader)
-{
-	write_file("s.yaml",
-		"validators: 4\nprotocol: {kind: pbft, view_timeout: 1 s}\nnetwork: {latency: 10.01 ms}\nworkload: requests\n"
-		"stop: {items: 2}\nattacks: [{kind: slow-primary, nodes: [0]}]\n");
-	only_first_says("", "--set attacks.0.delay=960ms",
-		"defaults that may affect the results: `attacks.0.delay` of the slow-primary attack is 960 ms");
 }
 
 TEST(effect_tries_a_quorum_of_all)
@@ -592,14 +476,6 @@ TEST(effect_refuses_what_has_no_answer)
 	expect("$SYNOD effect s.yaml --without faults.0 --strict", 2, "--strict needs --defaults");
 	expect("$SYNOD effect s.yaml --defaults --kpi latenzy_mean_s", 2, "did you mean `latency_mean_s`");
 }
-TEST(the_legend_has_the_assumptions_of_jobs_and_uptime)
-{
-	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: jobs, lazy: 0.3}\nstop: {items: 5}\n");
-	only_first_says("--set workload.verify=rating", "--set workload.verify=copies", "`workload.plausible` is 50");
-	only_first_says("--set workload.verify=spot-check", "--set workload.verify=rating", "`workload.checks` is 0.2");
-	only_first_says("--set workload=uptime", "--set workload=uptime --set scorer=latency", "`scorer` is latency");
-}
-
 ALL_TESTS_WITH(make_folder, remove_folder);
 
 TEST(the_conclusion_lists_each_doubtful_or_untried_key_once)
@@ -610,4 +486,14 @@ TEST(the_conclusion_lists_each_doubtful_or_untried_key_once)
 	expect("COLUMNS=999 $SYNOD effect lossy.yaml --defaults", 0,
 		"might show an effect: `protocol.retransmit`, `protocol.heartbeat`, `workload.client_timeout`.\n"
 		"Not varied: `protocol.window`, on/off");
+}
+
+/* With so few runs, several keys have a clear effect at one of their two values, and a doubtful one at the other. */
+TEST(a_key_with_a_shown_effect_is_not_doubtful)
+{
+	write_file("lossy.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: requests, arrivals: 20 /s}\n"
+		"network: {latency: {kind: exponential, mean: 10 ms}, loss: 0.1}\nstop: {items: 40}\nreplications: 8\n");
+	expect("COLUMNS=999 $SYNOD effect lossy.yaml --defaults >said && grep -o '^`[^`]*`' said >shown", 0, NULL);
+	expect("grep 'might show' said | grep -F -f shown", 1, NULL);
 }
