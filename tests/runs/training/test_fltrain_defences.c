@@ -116,6 +116,36 @@ TEST(attackers_scale_their_parts_of_the_trigger_in_their_rounds)
 	outcome_close(scaled);
 }
 
+/* The attack begins at 0.2 s, and a round takes less than that. */
+TEST(the_first_lie_is_timed_without_a_scorer)
+{
+	static const char *const protocols[] = {"raft", "exchange"}, *const attacks[] = {"sign-flip", "label-flip"};
+	for (size_t i = 0; i < 4; i++) {
+		assert_run(run_text("validators: 5\nprotocol: %s\nworkload: {kind: fltrain, rounds: 12, compute: 40 ms}\n"
+							"attacks: [{kind: %s, count: 1, from: 0.2 s}]\n",
+					   protocols[i / 2], attacks[i % 2]),
+			"completed", "lies_from_s >= 0.2, lies_from_s < 0.4, false_accept_rate = nan");
+	}
+}
+
+TEST(a_note_says_that_the_attackers_exceed_faulty)
+{
+	static const struct {
+		const char *defence, *note; /* NULL: there is none */
+	} cases[] = {{"aggregator: {kind: krum, faulty: 1}", "in every round"},
+		{"aggregator: {kind: median, before: nnm, faulty: 1}", "in every round"},
+		{"aggregator: {kind: krum, faulty: 2}"}, {"aggregator: median"},
+		{"aggregator: {kind: krum, faulty: 1}\nscorer: mad"}};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		struct outcome *outcome = run_text(
+			SMALL "}\n%s\nattacks: [{kind: sign-flip, count: 2, factor: 100}]\n", cases[i].defence);
+		assert_verdict(outcome, "completed");
+		assert_int_equal(strstr(outcome->summary.note_records, "outside-honest") != NULL, cases[i].note != NULL);
+		assert_true(cases[i].note == NULL || strstr(outcome->summary.notes, cases[i].note) != NULL);
+		outcome_close(outcome);
+	}
+}
+
 /* A gradient with the opposite sign has the usual length, and a longer one the usual direction. */
 TEST(distance_and_direction_find_different_lies)
 {

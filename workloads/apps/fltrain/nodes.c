@@ -96,7 +96,7 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 				training->nodes[node].refused_in = (uint32_t)command->subject + 1;
 			}
 		}
-		if (effect->reject == FL_NOT_FINITE && training->scores != NULL &&
+		if (effect->reject == FL_NOT_FINITE && fltrain_screens(training->shared) &&
 			((const struct gradient *)command->body)->attacked) {
 			scores_count_refused(training->scores, trainer_of_command(command), outside_now(outside));
 		}

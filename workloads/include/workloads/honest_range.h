@@ -59,7 +59,7 @@ struct range_watch {
 	const struct range_bound *bound;     /* NULL: the aggregator declares none, or `before` changes its reports */
 	const struct range_bound *tolerance; /* of the rule after `before`, also by other facts; NULL: it is unknown */
 	const struct aggregator_common *common;
-	uint64_t n_over_bound;
+	uint64_t n_counted, n_over_bound, n_over_faulty; /* decisions of range_count_liars */
 	const struct outside *outside;
 	struct stakes stakes;
 	uint32_t n_faulty, n_faulty_of_three; /* the latter is the automatic `faulty` among three reports */
@@ -108,6 +108,8 @@ bool range_has_found(const struct range_watch *watch, enum range_part cause);
 void range_count_liars(struct range_watch *watch, uint32_t n);
 /* The number of these decisions; NaN: the aggregator's tolerance is unknown. */
 double range_n_over_bound(const struct range_watch *watch);
+/* The note for a training run in which `n_over_faulty` is above 0. */
+struct note_record range_faulty_note(const struct range_watch *watch);
 
 /* The share of the compared numbers that were outside; NaN: there were none. */
 double range_outside_share(const struct range_watch *watch);
