@@ -32,7 +32,7 @@ sweep:
     - none
     - mad
     - z-score
-    - {kind: isolation, method: trees}
+    - isolation-forest
     - classifier
     - {kind: reputation, of: mad, half_life: 5}
   attacks.0.epsilon: [0.01, 0.02, 0.03, 0.05, 0.1, 0.2]

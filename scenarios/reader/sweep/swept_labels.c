@@ -2,6 +2,8 @@
  * Trees are in the scenario's arena. */
 #include "scenario_file.h"
 
+#include "base/memory.h"
+#include "base/note_list.h"
 #include "scenarios/as_data.h"
 #include "scenarios/study.h"
 
@@ -96,7 +98,15 @@ void swept_cell_omit(struct arena *arena, struct swept_cell *cell, const struct 
 
 char *swept_cell_label(const struct swept_cell *cell)
 {
-	return cell->plain != NULL ? tree_spelled(cell->plain) : value_spelled(cell->key, cell->text);
+	if (cell->plain != NULL) {
+		return tree_spelled(cell->plain);
+	}
+	/* A kind alone stands for its default method, so it would name the wrong algorithm. */
+	const struct tree *method = tree_get(cell->tree, "method");
+	if (method != NULL && method->kind == TREE_SCALAR) {
+		return memory_copy_text(PHRASE("%s, method %s", cell->text, method->text));
+	}
+	return value_spelled(cell->key, cell->text);
 }
 
 void scenario_visit_labels(const struct scenario_file *file, size_t point, const struct setting_visitor *visitor)
