@@ -448,7 +448,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	const char *for_text = option_last(&values[OPTION_FOR]);
 	int64_t for_ns = 0;
 	if (for_text != NULL && (quantity_duration(for_text, &for_ns) != QUANTITY_FINE || for_ns <= 0)) {
-		complain(FOR_CALLER("[[--for]] takes a time, such as 10min, got '%s'"), for_text);
+		complain(FOR_CALLER("[[--for]] takes a time above 0 and below 292 years, such as 10min, got '%s'"), for_text);
 		return EXIT_USAGE;
 	}
 	if (!tolerance_read(option_last(&values[OPTION_TOLERANCE]), &job.rules) ||

@@ -344,7 +344,7 @@ static bool read_request(const struct option_values *values, struct explore_requ
 		return false;
 	}
 	if (for_text != NULL && (quantity_duration(for_text, &for_ns) != QUANTITY_FINE || for_ns <= 0)) {
-		complain(FOR_CALLER("[[--for]] takes a time, such as 10min, got '%s'"), for_text);
+		complain(FOR_CALLER("[[--for]] takes a time above 0 and below 292 years, such as 10min, got '%s'"), for_text);
 		return false;
 	}
 	if (!option_number("--runs", option_last(&values[OPTION_RUNS]), 1, INT64_MAX, &n_runs) ||

@@ -323,8 +323,8 @@ static bool print_named(const struct lists *lists, const char *name)
 	found = list_scenario(name) || found;
 	found = glossary_print_word(name) || found;
 	found = found || list_note(name);
-	if (keys_of_method(name) != NULL) {
-		printf("%sIn synod, %s. See docs/guide/training.md.\n", found ? "\n" : "", keys_of_method(name));
+	if (keys_of_method(name, NULL) != NULL) {
+		printf("%sIn synod, %s. See docs/guide/training.md.\n", found ? "\n" : "", keys_of_method(name, NULL));
 		return true;
 	}
 	return found;

@@ -497,7 +497,7 @@ static bool read_shard(const char *text, struct shard *shard)
 		shard->count = strtoull(end + 1, &end, 10);
 	}
 	if (errno != 0 || end == NULL || *end != '\0' || shard->index >= shard->count) {
-		complain("--shard takes I/N with 0 <= I < N, such as 0/3, 1/3 and 2/3, got '%s'", text);
+		complain("--shard takes I/N with 0 <= I < N < 2^64, such as 0/3, 1/3 and 2/3, got '%s'", text);
 		return false;
 	}
 	return true;

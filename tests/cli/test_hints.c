@@ -74,7 +74,7 @@ TEST(scenarios_get_hints)
 TEST(the_fields_words_lead_to_their_names)
 {
 	static const char *const cases[][2] = {{"attacks=[Fall-of-Empires]", "`inner-product`"},
-		{"attacks=[gaussian]", "`random`"}, {"defences=krum", "`aggregator` or `scorer`"},
+		{"attacks=[gaussian]", "by a uniform value"}, {"defences=krum", "`aggregator` or `scorer`"},
 		{"aggregator={kind: bulyan, f: 1}", "`faulty`"}, {"num_seeds=5", "`replications`"},
 		{"stop.iterations=5", "`items`"}, {"network.latency=azure", "{kind: regions, matrix: azure}"},
 		{"faulty=(n-1)/3", "formulas are not"}, {"scorer=mine.py:score", "Python package"}};
@@ -85,6 +85,56 @@ TEST(the_fields_words_lead_to_their_names)
 	}
 	expect("$SYNOD list 'view changes'", 2, "leader_changes");
 	expect("printf 'a;b\\n1;2\\n' >t.txt; $SYNOD check t.txt", 1, "synod new NAME --data");
+}
+
+static void expect_refusals(const char *const cases[][2], size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		char command[200];
+		snprintf(command, sizeof(command), "COLUMNS=999 $SYNOD check b.yaml --set '%s'", cases[i][0]);
+		expect(command, 1, cases[i][1]);
+	}
+}
+
+TEST(regions_and_data_sets_lead_to_what_exists)
+{
+	static const char *const cases[][2] = {{"regions=[euw1]", "`network.latency.place`"},
+		{"network.region=euw1", "`network.latency.place`"},
+		{"network.latency={kind: regions, locations: [euw1]}", "it is called `place`"},
+		{"workload={kind: fltrain, data: CIFAR-10}", "PyTorch `Dataset`"}, {"workload=fashion_mnist", "data: digits"},
+		{"workload={kind: fltrain, data: iris}", "synthetic, or a CSV file"}};
+	expect_refusals(cases, sizeof(cases) / sizeof(cases[0]));
+	expect("$SYNOD check b.yaml --set 'network={latency: {kind: regions, place: [use1, euw1]}}'", 0, NULL);
+}
+
+/* The largest integer that a key can store is 2^63 - 2, and the largest double is about 1.797e308. */
+TEST(a_large_number_gets_the_bound_that_it_violates)
+{
+	static const char *const cases[][2] = {{"seed=1e19", "at most 9223372036854775806"},
+		{"stop.time=300000 d", "at most 9223372036.854775806 s"},
+		{"network.latency=123456789012345678901 ms", "at most 9223372036.854775806 s"},
+		{"network.bandwidth=1e400 bit/s", "at most 1.79"}, {"seed=-1e30", "at least 0"},
+		{"network.loss=0.12345678901234567890123", "at most 18 digits"},
+		{"sweep.validators={from: 4, to: 44444444444444444444, step: 1}", "at most 18 digits"}};
+	expect_refusals(cases, sizeof(cases) / sizeof(cases[0]));
+	expect("$SYNOD explore b.yaml --for 200000d", 2, "below 292 years");
+}
+
+TEST(the_isolation_forest_has_a_name_of_its_own)
+{
+	write_file("i.yaml",
+		"validators: 9\nprotocol: none\nworkload: vector\nstop: {items: 20}\naggregator: mean\n"
+		"attacks: [{kind: random, count: 1}]\n");
+#define ERRORS(scorer) \
+	"$SYNOD run i.yaml -q --force -o i.h5 --set 'scorer=" scorer \
+	"' >said 2>&1 && $SYNOD show i.h5 --summary --csv --kpi mae,auc 2>said"
+	expect(ERRORS("{kind: isolation_forest, trees: 9}") " >forest", 0, NULL);
+	expect(ERRORS("{kind: isolation, method: trees, trees: 9}") " | cmp - forest", 0, NULL);
+	expect(ERRORS("isolation") " | cmp - forest", 1, NULL);
+	expect("$SYNOD run i.yaml -q --force -o i.h5 --set 'sweep.scorer=[iqr, {kind: isolation, method: trees}]'", 0,
+		"\nisolation, method trees ");
+	expect("$SYNOD stats i.h5 --kpi mae", 0, "\nisolation, method trees ");
+	expect("$SYNOD show i.h5 --summary --where scorer=isolation", 0, NULL);
 }
 
 TEST(the_baseline_and_the_leader_lead_to_their_spellings)
@@ -137,12 +187,12 @@ TEST(folders_are_made_and_names_respelled)
 
 #define CRASH "$SYNOD run b.yaml --set 'faults=[{kind: crash, nodes: [0], from: 100 ms}]' "
 
-TEST(an_outage_by_the_default_client_timeout_names_it)
+#define WAITED " -o w.h5 --force >said && $SYNOD show w.h5 --csv | grep 'client_timeout:waited=[1-9]'"
+
+TEST(an_outage_by_the_default_client_timeout_is_measured)
 {
-	expect(
-		CRASH "--set protocol.view_timeout='1 s' --set network.latency=50ms", 0, "`workload.client_timeout` is 500 ms");
-	expect(CRASH "--set protocol=hotstuff 2>&1 | grep -c client_timeout", 1, "0"); /* its clients ask all validators */
-	expect(CRASH "--set protocol=raft --set workload.client_timeout='500 ms' 2>&1 | grep -c client_timeout", 1, "0");
+	expect(CRASH "--set protocol.view_timeout='1 s' --set network.latency=50ms" WAITED, 0, NULL);
+	expect(CRASH "--set protocol=hotstuff" WAITED, 1, NULL); /* its clients ask all validators */
 }
 
 TEST(a_decimal_comma_in_a_swept_attack_is_named)

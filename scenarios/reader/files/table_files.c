@@ -2,6 +2,7 @@
 
 #include "base/file_digest.h"
 #include "input_digests.h"
+#include "scenarios/plugin_settings.h"
 #include "tables/csv.h"
 #include "tables/take_columns.h"
 
@@ -199,13 +200,16 @@ static bool check_map(struct reader *reader, const struct tree *map, const struc
 static bool refuse_file(struct reader *reader, const struct tree *name, const struct param *param,
 	const struct csv_notes *notes, const struct key_path *path)
 {
-	const bool may_be_builtin = param->kind == PARAM_MATRIX && param->builtin != NULL &&
-		strchr(name->text, '.') == NULL;
+	const bool may_be_builtin = param->builtin != NULL && strpbrk(name->text, "./") == NULL && !notes->is_in_line;
 	const char *between = notes->is_in_line ? "has an error in " : "";
 	diagnostics_error(reader->diagnostics, name->place, "%s: `%s`%s %s%s", path_text(path).text,
-		excerpt(name->text).text, may_be_builtin ? " is not a built-in matrix, and the file of this name" : "", between,
+		excerpt(name->text).text, may_be_builtin ? " is not a built-in name, and the file of this name" : "", between,
 		notes->error);
 	note_folders(reader, name);
+	if (may_be_builtin && param->help != NULL) {
+		const char *known = keys_of_method(name->text, "table");
+		diagnostics_note(reader->diagnostics, "%s", known != NULL ? known : param->help);
+	}
 	return false;
 }
 

@@ -112,7 +112,8 @@ static bool read_range(const struct tree *map, struct range *range, struct diagn
 			return false;
 		}
 		if (value->kind != TREE_SCALAR || !quantity_split(value->text, &quantity)) {
-			diagnostics_error(diagnostics, value->place, "`%s` of a range must be a number", names[i]);
+			diagnostics_error(diagnostics, value->place, "`%s` of a range must be a number%s", names[i],
+				value->kind == TREE_SCALAR && has_too_many_digits(value->text) ? " with at most 18 digits" : "");
 			return false;
 		}
 		*numbers[i] = quantity.number;

@@ -444,9 +444,10 @@ static bool refuse_attack_as_fault(struct reader *reader, const struct tree *kin
 static bool refuse_kind(struct reader *reader, const struct tree *kind, const struct registry *registry,
 	struct name_list known, const struct key_path *path)
 {
-	if (keys_of_method(kind->text) != NULL && is_one_of(registry->sort, "protocol|workload|topology")) {
+	const char *method = keys_of_method(kind->text, registry->sort);
+	if (method != NULL) {
 		diagnostics_error(reader->diagnostics, kind->place, "%s: there is no %s `%s`: %s", path_text(path).text,
-			registry->sort, excerpt(kind->text).text, keys_of_method(kind->text));
+			registry->sort, excerpt(kind->text).text, method);
 		return false;
 	}
 	if (strcmp(registry->sort, "attack") == 0 && strcmp(kind->text, "none") == 0) {
@@ -532,7 +533,8 @@ bool read_plugin(struct reader *reader, const struct tree *value, const struct p
 	value = expand_kind(reader, value, registry);
 	const struct tree *table = as_table(reader, value, registry);
 	struct quantity number;
-	bool is_number = value->kind == TREE_SCALAR && quantity_split(value->text, &number);
+	bool is_number = value->kind == TREE_SCALAR &&
+		(quantity_split(value->text, &number) || has_too_many_digits(value->text));
 	const struct plugin *plain;
 	const struct param *main = is_number ? plain_param(registry, &plain) : NULL;
 	if (main) { /* a plain duration is a constant delay, and a plain rate one of random arrivals */

@@ -195,7 +195,9 @@ bool read_by_validator(
 /* PATH must be WHAT, got VALUE. */
 bool refuse_value(
 	struct reader *reader, const struct tree *value, const struct param *param, const struct key_path *path);
-/* The same for a number with a missing, wrong or superfluous unit. */
+/* Is the text a number with more digits than quantity_split reads? */
+bool has_too_many_digits(const char *text);
+/* Like refuse_value, for a number that is too large, or has a missing, wrong or superfluous unit. */
 bool refuse_number(struct reader *reader, const struct tree *value, const struct param *param,
 	const struct key_path *path, enum quantity_problem problem);
 /* Reports an error at the value of a dotted path, at that of a section above it, or for the whole scenario. */

@@ -10,11 +10,19 @@
 #define NAMES_MAX 256
 #define DEPTH_MAX 4 /* of nested plugins */
 
-/* Other names of keys that are not at the top. */
-static const char *const other_names[][2] = {{"duration", "stop.time"}, {"delay", "network.latency"}};
-
-static const char *const words_for_liars[] = {
-	"attacker", "attackers", "byzantine", "malicious", "adversary", "adversaries", "liars"};
+/* Words for settings that have another name in another place. A search for the word itself would miss or mistake them. */
+static const struct {
+	const char *places; /* where users write the word; "" is the top */
+	const char *terms;  /* as for is_term */
+	const char *hint;
+} other_names[] = {
+	{"", "duration", "it is called `stop.time` here"},
+	{"", "delay", "it is called `network.latency` here"},
+	{"", "attacker|byzantine|malicious|adversary|adversaries|liar",
+		"`attacks: [{kind: equivocate, count: 1}]` makes validators Byzantine, and `faulty` is the number that the protocol tolerates"},
+	{"|network|node|network.latency", "region|location",
+		"the validators' regions are `network.latency.place`, as in `network: {latency: {kind: regions, place: [use1, euw1]}}`"},
+};
 
 /* A list for a message, `a, b, c`; shortened if it is very long. */
 struct words {
@@ -113,7 +121,7 @@ static void search(
 
 /* Writes the places where the key is known, as the end of a message. Empty: none. */
 static void suggest_place(
-	const struct param *all_keys, const char *key, bool at_top, bool swept, char *out, size_t size)
+	const struct param *all_keys, const char *key, const struct key_path *path, bool swept, char *out, size_t size)
 {
 	const char *dot = strchr(key, '.');
 	*out = '\0';
@@ -130,17 +138,9 @@ static void suggest_place(
 			(int)(dot - key), key, dot + 1);
 		return;
 	}
-	for (size_t i = 0; at_top && i < sizeof(other_names) / sizeof(other_names[0]); i++) {
-		if (!strcmp(other_names[i][0], key)) {
-			snprintf(out, size, "it is called `%s` here", other_names[i][1]);
-			return;
-		}
-	}
-	for (size_t i = 0; at_top && i < sizeof(words_for_liars) / sizeof(words_for_liars[0]); i++) {
-		if (!strcmp(words_for_liars[i], key)) {
-			snprintf(out, size,
-				"`attacks: [{kind: equivocate, count: 1}]` makes validators Byzantine, and `faulty` is the number that the "
-				"protocol tolerates");
+	for (size_t i = 0; i < sizeof(other_names) / sizeof(other_names[0]); i++) {
+		if (is_term(key, other_names[i].terms) && is_one_of(path_text(path).text, other_names[i].places)) {
+			snprintf(out, size, "%s", other_names[i].hint);
 			return;
 		}
 	}
@@ -296,7 +296,7 @@ bool refuse_key(struct reader *reader, const struct tree *key, const struct para
 		if (varies_kind && refuse_key_of_sibling(reader, key, "VALUE", kind, path)) {
 			return false;
 		}
-		suggest_place(reader->all_keys, key->text, !path && !*section, swept, suggestion, sizeof(suggestion));
+		suggest_place(reader->all_keys, key->text, path, swept, suggestion, sizeof(suggestion));
 	}
 	if (nearest && !*suggestion) {
 		snprintf(suggestion, sizeof(suggestion), "did you mean `%s`?", nearest);

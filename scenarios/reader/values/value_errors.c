@@ -8,7 +8,12 @@
 #include "base/param_kind.h"
 
 #include <ctype.h>
+#include <float.h>
+#include <math.h>
+#include <stdlib.h>
 #include <string.h>
+
+#define DIGITS_MAX 18 /* so many always fit the mantissa of a quantity */
 
 /* Information about a numeric kind, including pairs of numbers, which have a range. */
 static const struct param_kind_info *number_info(enum param_kind kind)
@@ -236,6 +241,40 @@ static void refuse_unit(
 		"%s is %s, and `%s` is not a unit for it", path_text(path).text, info->noun, excerpt(unit).text);
 }
 
+bool has_too_many_digits(const char *text)
+{
+	struct quantity quantity;
+	return strspn(text, "+-.0123456789") > DIGITS_MAX && !quantity_split(text, &quantity);
+}
+
+/* Formats the largest value that the parameter takes, which may be the largest that can be stored. */
+static void print_largest(const struct param *param, const struct param_kind_info *info, char out[80])
+{
+	if (param->max != 0 && (info->storage != STORED_INTEGER || param->max < (double)INT64_MAX)) {
+		print_bound(info, param->max, out);
+	} else if (info->storage == STORED_INTEGER) {
+		info->print(&(int64_t){INT64_MAX - 1}, out, 80); /* INT64_MAX stands for `never` and `unlimited` */
+	} else if (info->storage == STORED_MONEY) {
+		info->print(&(money){MONEY_MAX}, out, 80);
+	} else {
+		info->print(&(double){DBL_MAX}, out, 80);
+	}
+}
+
+/* Reports a number above the range. refuse_value names an upper bound only if an ordinary value can reach it. */
+static bool refuse_large(
+	struct reader *reader, const struct tree *value, const struct param *param, const struct key_path *path)
+{
+	if (param_has_max(param)) {
+		return refuse_value(reader, value, param, path);
+	}
+	char largest[80];
+	print_largest(param, number_info(param->kind), largest);
+	diagnostics_wrong_value(reader->diagnostics, value->place, PHRASE("%s at most", path_text(path).text),
+		"%s must be at most %s, got %s", path_text(path).text, largest, excerpt(value->text).text);
+	return false;
+}
+
 bool refuse_number(struct reader *reader, const struct tree *value, const struct param *param,
 	const struct key_path *path, enum quantity_problem problem)
 {
@@ -248,19 +287,26 @@ bool refuse_number(struct reader *reader, const struct tree *value, const struct
 		refuse_unit(reader, value, info, path);
 		return false;
 	}
+	const bool is_long = problem == QUANTITY_NO_NUMBER && has_too_many_digits(value->text);
+	const bool overflows = is_long && info->storage != STORED_REAL &&
+		fabs(strtod(value->text, NULL)) >= (double)INT64_MAX;
+	if (problem == QUANTITY_TOO_LARGE || overflows) {
+		return *value->text == '-' ? refuse_value(reader, value, param, path)
+								   : refuse_large(reader, value, param, path);
+	}
+	if (is_long) {
+		diagnostics_error(reader->diagnostics, value->place, "%s must have at most %d digits, got %s",
+			path_text(path).text, DIGITS_MAX, excerpt(value->text).text);
+		return false;
+	}
 	refuse_value(reader, value, param, path);
-	const char *digits = value->text + strspn(value->text, "0123456789");
-	if (param->kind == PARAM_INT && !*digits && !param_has_max(param)) {
-		diagnostics_note(reader->diagnostics, "the largest is %lld", (long long)INT64_MAX - 1);
-	} else if (strstr(value->text, "//") || strchr(value->text, '#')) {
+	if (strstr(value->text, "//") || strchr(value->text, '#')) {
 		diagnostics_note(reader->diagnostics, "a comment begins with a blank and `#`");
 	} else if (strpbrk(value->text, "fnFN") && strpbrk(value->text, "+-*/") &&
 		!value->text[strspn(value->text, "0123456789fnFN+-*/() ")]) {
 		diagnostics_note(reader->diagnostics, "formulas are not evaluated: write the number%s",
 			strcmp(param->name, "quorum") == 0 ? ", or `auto`, which is usually n - f, and so 2f + 1 for n = 3f + 1"
 											   : ", and use `zip` to vary it with `validators`");
-	} else if (problem == QUANTITY_TOO_LARGE) {
-		diagnostics_note(reader->diagnostics, "the number is too large");
 	} else if (problem == QUANTITY_HAS_UNIT) {
 		struct quantity quantity = {.unit = ""};
 		quantity_split(value->text, &quantity);

@@ -184,11 +184,8 @@ static bool read_number(
 	double size = 0;
 	param_number(param->kind, &number, &size);
 	if (!param_holds(param, size)) {
-		refuse_value(reader, value, param, path);
-		if (!param_has_max(param) && size > param->min && info->storage != STORED_MONEY) {
-			diagnostics_note(reader->diagnostics, "the number is too large");
-		}
-		return false;
+		return size > param->min ? refuse_number(reader, value, param, path, QUANTITY_TOO_LARGE)
+								 : refuse_value(reader, value, param, path);
 	}
 	if (reader->plain_numbers) {
 		note_implausible(reader, value, param->kind, path);

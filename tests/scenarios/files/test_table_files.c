@@ -48,7 +48,7 @@ TEST(test_in_scenario)
 		"but the header has 1: write decimal commas as points, and texts with commas in quotes\n"
 		"    3 | workload: {kind: dimweight, data: data.csv}\n"
 		"      |                                   ^\n"
-		"%s:4:44: error: network.latency.matrix: `awss` is not a built-in matrix, and the file of this name "
+		"%s:4:44: error: network.latency.matrix: `awss` is not a built-in name, and the file of this name "
 		"can't be read: No such file or directory\n"
 		"    4 | network: {latency: {kind: regions, matrix: awss}}\n"
 		"      |                                            ^\n",

@@ -199,10 +199,9 @@ TEST(test_carets)
 TEST(test_largest_number)
 {
 	expect_errors(REQUESTS "seed: 18446744073709551615\n",
-		"t.yaml:4:7: error: seed must be a whole number of at least 0, got 18446744073709551615\n"
+		"t.yaml:4:7: error: seed must be at most 9223372036854775806, got 18446744073709551615\n"
 		"    4 | seed: 18446744073709551615\n"
-		"      |       ^\n"
-		"note: the largest is 9223372036854775806\n");
+		"      |       ^\n");
 }
 
 TEST(test_a_range_of_wrong_values)
@@ -376,7 +375,7 @@ static const struct mistake mistakes[] = {
 	{STAKE("[1, -2]"), "3:35", "protocol.stake.1 must be a number of at least 0, got -2"},
 	{STAKE("[1, 2 kg]"), "3:35", "protocol.stake.1 must be a number of at least 0, got 2 kg"},
 	{STAKE("[nan]"), "3:32", "protocol.stake.0 must be a number of at least 0, got nan"},
-	{STAKE("[1e999]"), "3:32", "protocol.stake.0 must be a number of at least 0, got 1e999"},
+	{STAKE("[1e999]"), "3:32", "protocol.stake.0 must be at most 1.7976931348623157e+308, got 1e999"},
 	{STAKE("[1, [2]]"), "3:35", "protocol.stake.1 must be a number of at least 0, got a list"},
 	{STAKE("[]"), "3:31", "protocol.stake must be a list of numbers such as [1, 2.5], got an empty list"},
 	{STAKE("7"), "3:31", "protocol.stake must be a list of numbers such as [1, 2.5], got 7"},

@@ -36,8 +36,9 @@ char *scenario_attack_yaml(const struct scenario_file *file, size_t point, size_
 
 /* The entry of `names` nearest to a misspelt `text`, or NULL if none is similar. Also used for commands. */
 const char *nearest_name(const char *text, const char *const *names, size_t n);
-/* The keys that give a method which the field calls so, such as FedAvg, as a sentence. NULL: the name is unknown. */
-const char *keys_of_method(const char *name);
+/* The keys that give a method which the field calls so, such as FedAvg, as a sentence. NULL: the name is unknown.
+ * `sort` is what the name was written for, such as "protocol" or "table"; NULL: anything. */
+const char *keys_of_method(const char *name, const char *sort);
 /* Do a[0..n_a) and b[0..n_b) differ only in letter case, hyphens, underscores and blanks? */
 bool same_word(const char *a, size_t n_a, const char *b, size_t n_b);
 /* Writes "a, b, c", with `last` between the last two names. Shortens the list if there is not enough space. */
