@@ -230,7 +230,7 @@ TEST(the_controls_hide_nothing_and_undo_nothing)
 		0, NULL);
 	expect_no_mistakes(
 		"light few.html '[...search_mistakes(), ...client_mistakes(9)]' many.html '[...client_mistakes(30), ...step_mistakes()]' "
-		"d.html 'decision_mistakes()' "
+		"d.html '[...decision_mistakes(), ...decision_word_mistakes()]' "
 		"v2.html \"node_mistakes($($SYNOD trace k.yaml --node v2 --kind receive | grep -c ' from [vc]'))\"");
 }
 

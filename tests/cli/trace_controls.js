@@ -51,6 +51,17 @@ function search_mistakes() {
 	return phrases.filter(phrase => find(phrase).length === 0).map(phrase => `“${phrase}” is not found`);
 }
 
+/* The words of the labels and of the decisions. */
+function label_mistakes(words, line) {
+	return words.filter(word => !find(word).some(found => line.test(found))).map(word => `“${word}” is not found`);
+}
+
+function decision_word_mistakes() {
+	enter('decisions', 0, 'change');
+	const texts = [element('decisions').options[1], element('items').options[1], element('decision').firstChild, element('what')];
+	return label_mistakes(['decided', 'decision', ...texts.map(text => text.textContent)], / accepted /);
+}
+
 function decision_mistakes() {
 	const place = () => element('controls').getBoundingClientRect().top + window.scrollY;
 	const is_open = () => element('decision').offsetHeight > 0;
@@ -85,4 +96,4 @@ function node_mistakes(n_received) {
 	});
 }
 
-Object.assign(window, {client_mistakes, step_mistakes, search_mistakes, decision_mistakes, opening_mistakes, node_mistakes});
+Object.assign(window, {client_mistakes, step_mistakes, search_mistakes, decision_word_mistakes, decision_mistakes, opening_mistakes, node_mistakes});

@@ -63,6 +63,19 @@
 	check(element('play').textContent === 'Pause' && now > paused, 'space plays');
 	press(' ');
 	const stopped = now;
+	const marked = () => events[log.querySelector('[aria-selected]').id.slice('event'.length)];
+	element('slider').value = 3e9;
+	element('slider').dispatchEvent(new Event('input'));
+	check(element('what').textContent === line_of(marked()), 'the heading stays behind the slider');
+	choose_option('moments', text => text.includes('v1 leads view 1'));
+	press(' ');
+	advance(performance.now() + 5000);
+	press(' ');
+	check(
+		marked().what !== 'leads' && element('what').textContent === line_of(marked()),
+		'the heading stays behind while the run plays'
+	);
+	move_to(stopped);
 	advance(performance.now() + 200);
 	check(element('play').textContent === 'Play' && now === stopped, 'space pauses');
 	draw_diagram();
@@ -72,11 +85,19 @@
 	const canvas = element('diagram');
 	const box = canvas.getBoundingClientRect();
 	const view = view_of({width: canvas.clientWidth, height: canvas.clientHeight});
-	const flight = flights.find(flight => flight.from > view.from && flight.until < now && is_visible(flight, view));
+	const flight = flights.find(it => !it.lost && it.from > view.from && it.until < now && is_visible(it, view));
 	const x = (view.x(flight.from) + view.x(flight.until)) / 2;
 	const y = (view.line_y.get(flight.source) + view.line_y.get(flight.target)) / 2;
 	canvas.dispatchEvent(new MouseEvent('click', {clientX: box.left + x, clientY: box.top + y}));
 	check(['receive', 'drop'].includes(events[current].what) && now === events[current].at, 'a click on a message');
+	/* The log of this long run omits the lines `receive`, apart from a chosen one. */
+	const n_lines = listed.length;
+	check(marked() === events[current], 'the log marks another line than that of the message');
+	for (const button of element('steps').querySelectorAll('li:not(.link) button')) {
+		button.click();
+		check(button.textContent.endsWith(line_of(marked())), 'the log marks another line than that of a cause');
+	}
+	check(listed.length <= n_lines, 'the log keeps the lines that were chosen');
 
 	choose_option('items', text => text.startsWith('item '));
 	check(/c0 → v\d request/.test(element('steps').textContent), 'path of an item: ' + element('steps').textContent);
@@ -90,6 +111,11 @@
 	element('find').value = 'Transaction 3';
 	element('find').dispatchEvent(new Event('input'));
 	check(listed.length > 0 && listed.every(i => /transaction 3\b/.test(events[i].text)), 'the search');
+	for (const [words, what] of [['election', 'leads'], ['decided', 'committed'], ['faults', 'fault']]) {
+		element('find').value = words;
+		element('find').dispatchEvent(new Event('input'));
+		check(listed.some(i => events[i].what === what), 'the search for ' + words);
+	}
 	element('find').value = '';
 	element('kinds').querySelector('input').click();
 	check(listed.length < all, 'a kind can be left out');
