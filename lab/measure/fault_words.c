@@ -126,6 +126,7 @@ void fault_words_for_kpis(struct kpi_list *list)
 		}
 		if (kpi->event != NULL) {
 			copy->event = *kpi->event;
+			copy->event.name = "the detection of every faulty source";
 			copy->event.start = "a faulty reading";
 			copy->event.unstarted = "no reading was faulty";
 			kpi->event = &copy->event;

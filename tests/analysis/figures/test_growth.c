@@ -212,7 +212,8 @@ TEST_WITH(test_who_waits, folder_setup, folder_teardown)
 		assert_non_null(at);
 	}
 	free(data);
-	expect_text(caption_of(figures, "survival.gp"), "3 runs still without a detection are censored at their end.");
+	expect_text(caption_of(figures, "survival.gp"),
+		"3 runs still without the detection of every attacker are censored at their end.");
 	/* The last of three runs had no outage. */
 	const struct column outages[] = {{"recovered_s", COLUMN_REAL, "s", "", "time until service is back", SORT_TIME},
 		{"outage_from_s", COLUMN_REAL, "s", "", "", SORT_TIME}, kpis[1]};

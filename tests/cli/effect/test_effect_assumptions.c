@@ -250,7 +250,8 @@ TEST(a_claim_fails_if_its_event_never_happens)
 	write_study(weighing,
 		"scorer: mad\nattacks: [{kind: targeted, count: 2, factor: 3, threshold: 0}]\n"
 		"claims: [{says: Soon., that: detection_items < 2, in: every run}]\n");
-	expect(EFFECT "--strict --set stop.items=5", 1, "only a lower bound, because 6 of 6 runs ended before a detection");
+	expect(
+		EFFECT "--strict --set stop.items=5", 1, "only a lower bound, because 6 of 6 runs ended before the detection");
 }
 
 /* Nine sources name the true class, and the scorer accepts only the first one. */
