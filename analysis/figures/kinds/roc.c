@@ -49,14 +49,23 @@ static void finish_curve(struct curve *curve)
 {
 	curve->points[0] = (struct point){.y.n = curve->points[0].y.n, .expected = NAN};
 	curve_make_dense(curve, GRID / 5, true);
-	double area = 0;
-	for (size_t i = 1; i < curve->n; i++) {
-		const struct point *left = &curve->points[i - 1], *right = &curve->points[i];
-		area += (right->x - left->x) / 100 * (left->y.mean + right->y.mean) / 200;
+}
+
+/* The legend has the KPI of the tables. The area under a drawn curve differs from it, because the curve has fewer points. */
+static void note_areas(struct curves *curves)
+{
+	struct shown_kpi *areas = job_kpi(curves->job, "auc");
+	if (areas == NULL) {
+		return;
 	}
-	if (curve->n > 0) {
-		snprintf(curve->note, sizeof(curve->note), "AUC %.2f", area);
+	layout_measure(&curves->layout, areas);
+	for (struct curve *curve = curves->all; curve < curves->all + curves->n_curves; curve++) {
+		const struct interval area = curve_estimate(curve, areas, 0).y;
+		if (curve->n > 0 && area.n > 0) {
+			snprintf(curve->note, sizeof(curve->note), "AUC %.3f", area.mean);
+		}
 	}
+	curves_caption_add(curves, " AUC is the mean area under the curves of the runs.");
 }
 
 static enum figure_outcome draw_curves(struct curves *curves, struct results_error *error)
@@ -69,7 +78,7 @@ static enum figure_outcome draw_curves(struct curves *curves, struct results_err
 	}
 	curves_measure(curves);
 	curves_caption(curves, "ROC curves are averaged vertically over", "pointwise 95 % CIs (Student's t, logit scale)");
-	curves_caption_add(curves, " AUC is the area under the drawn curve.");
+	note_areas(curves);
 	const struct roc_words *words = words_of(curves->job->frame);
 	const struct curves_drawing drawing = {.title = words->title,
 		.style = "lines",
