@@ -62,6 +62,21 @@ void study_set_labels_aside(struct study *study)
 	}
 }
 
+/* F1 comes first, so that the table begins with it and the report ranks the scorers by it. The delay of a detection is a time
+ * if the simulated time is that of the data, and otherwise a number of readings. */
+static void propose_panels(struct study *study, const char *key)
+{
+	struct scenario_draft *draft = &study->draft;
+	const bool is_in_own_time = study->outline.span_s > 0 && draft_setting(draft, "workload.speed")->value == NULL;
+	const char *const kpis[] = {"detection_f1", "detection_precision", "detection_recall", "auc",
+		is_in_own_time ? "detection_s" : "detection_items"};
+	const char *panels = "";
+	for (size_t i = 0; i < sizeof(kpis) / sizeof(*kpis); i++) {
+		panels = draft_format(draft, "%s\n  - {kpi: %s, x: %s}", panels, kpis[i], key);
+	}
+	draft_propose(draft, "panels", panels, NULL);
+}
+
 /* The scorers that learn from simulated attackers are left out, since their results depend on the seed. */
 unsigned study_propose_scorers(struct study *study, uint32_t n_validators)
 {
@@ -77,12 +92,14 @@ unsigned study_propose_scorers(struct study *study, uint32_t n_validators)
 		draft_propose(draft, "scorer.kind", "reputation", NULL);
 		draft_propose(draft, "scorer.evidence", "decision", "a source loses reputation if it is outvoted");
 		draft_propose(draft, "sweep.scorer.threshold", "[0.1, 0.3, 0.5]", NULL);
+		propose_panels(study, "scorer.threshold");
 		return 3;
 	}
 	const bool has_z_score = n_validators >= Z_SCORE_REPORTS_MIN;
 	draft_propose(draft, "sweep.scorer",
 		draft_format(draft, "[mad, %siqr, isolation, reputation]", has_z_score ? "z-score, " : ""),
 		"`synod list scorers` shows others");
+	propose_panels(study, "scorer");
 	return 4U + has_z_score;
 }
 

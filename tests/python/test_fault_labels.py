@@ -289,7 +289,7 @@ class Outputs(Case):
         wide(random_reports(105)).to_csv("t.csv", index=False)
         shell(f"synod new s --data t.csv --fault-labels {','.join(LABELS)}")
         table = shell("synod run s.yaml --long --set 'record=[roc, readings, series, trust]' -o s.h5")
-        self.assertRegex(table, r"scorer +precision % +recall % +F1 % +AUC")
+        self.assertRegex(table, r"scorer +F1 % +precision % +recall % +AUC")
         shell("synod plot s.h5 -o all")
         figures = {path.stem: path.read_text() for path in Path("all").glob("*.gp")}
         self.assertIn("recall (%)", figures["panels"])
@@ -299,7 +299,7 @@ class Outputs(Case):
             self.assertEqual(re.findall("attack|falsif", re.sub("(?m)^#.*", "", text)), [], name)
         self.assertIn("attackers_flagged", shell("synod run s.yaml --kpi 'faulty flagged' --json"))
         priced = shell("synod run s.yaml --set protocol=pbft --set scorer.cost=3ms")
-        self.assertRegex(priced, r"latency ms .*recall %")
+        self.assertRegex(priced, r"(?s)recall %.*latency")
 
     def test_a_new_study_keeps_a_faulty_source_on_another_scale(self):
         Path("t.csv").write_text("north,south,east,roof\n20.1,20.3,20.2,951.5\n21.4,21.2,21.3,950.1\n")
