@@ -122,6 +122,14 @@ static size_t before_name(const char *at)
 	return 0;
 }
 
+/* The length of the element `title` that begins here; 0: there is none. gnuplot fills these with parts of its script. */
+static size_t tooltip_bytes(const char *at)
+{
+	static const char start[] = "<title>", end[] = "</title>";
+	const char *found = strncmp(at, start, strlen(start)) == 0 ? strstr(at, end) : NULL;
+	return found == NULL ? 0 : (size_t)(found - at) + strlen(end);
+}
+
 struct svg_sizes svg_sizes(const char *path)
 {
 	static const char box[] = "viewBox=\"0 0 ", font[] = "font-size=\"";
@@ -159,7 +167,9 @@ bool html_svg(FILE *out, const char *path, const char *prefix, const char *class
 		class, width, (int)strcspn(box, "\""), box);
 	for (const char *at = body + strlen("</desc>"); *at != '\0';) {
 		size_t n = before_name(at);
-		if (n > 0) {
+		if (tooltip_bytes(at) > 0) {
+			at += tooltip_bytes(at);
+		} else if (n > 0) {
 			fprintf(out, "%.*s%s", (int)n, at, prefix);
 			at += n;
 		} else {

@@ -1,7 +1,8 @@
-/* The parts of a report: its page and its table. */
+/* The parts of a report: its table, its ranking of points, and the steps that reproduce a result. */
 #ifndef ANALYSIS_REPORT_PARTS_H
 #define ANALYSIS_REPORT_PARTS_H
 
+#include "analysis/kpi_ranking.h"
 #include "analysis/pivot.h"
 #include "analysis/report.h"
 #include "runs/study_keys.h"
@@ -28,13 +29,20 @@ struct svg_sizes {
 };
 /* Measures an SVG file of gnuplot. The width is 0 if there is no such file. */
 struct svg_sizes svg_sizes(const char *path);
-/* Copies an SVG file of gnuplot into the page. Prefixes its names, so that they are unique. False: see `error`. */
+/* Copies an SVG file of gnuplot into the page. Prefixes its names, so that they are unique, and omits its
+ * tooltips. False: see `error`. */
 bool html_svg(FILE *out, const char *path, const char *prefix, const char *class, struct results_error *error);
 
 /* `points` has a cell for each point. The table fills it with one KPI after another. O(KPIs * rows). */
 
-/* Writes the swept keys, the verdicts, and the KPIs of `synod run` and default panels, with caveats and meanings. `file_i` is
- * the index of the result file in the request. */
-void report_table(FILE *out, struct pivot *points, const struct report_request *request, size_t file_i);
+/* Writes the swept keys, the verdicts and the KPIs, with caveats and meanings. `file_i` is the index of the result file in the
+ * request. */
+void report_table(FILE *out, struct pivot *points, const struct kpi_ranking *kpis, size_t file_i);
+/* Lists the points from the best to the worst, if the study asks for this (best_points.c). */
+void report_best_points(FILE *out, struct pivot *points, const struct kpi_ranking *kpis);
+
+/* Writes the scenario of a result file, and the commands that repeat its runs. */
+void report_reproduction(
+	FILE *out, const struct report_request *request, size_t file_i, const struct results_header *header);
 
 #endif

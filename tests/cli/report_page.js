@@ -4,6 +4,7 @@ const all = (selector, within = document) => [...within.querySelectorAll(selecto
 const box_of = part => part.getBoundingClientRect();
 const is_shown = part => box_of(part).width > 0;
 
+const WIDE_PX = 1000;
 const LEGIBLE_PX = 8; /* the smallest text of a figure has 9 px, and a window of 700 px shrinks it by 12 % */
 
 function figure_mistakes(figure) {
@@ -34,11 +35,14 @@ function is_in_sight(cell) {
 	return [left + 2, right - 2].every(x => cell.contains(document.elementFromPoint(x, top + 2)));
 }
 
-/* The first number is in sight at once. With each number, the row's first `n_labels` cells and its heading are in sight. */
+/* The first number is in sight at once. With each number, the row's first `n_labels` cells, its verdicts and its heading are in sight. */
 function table_mistakes(box, n_labels) {
 	const rows = all('tbody tr', box),
 		headings = all('th', box);
 	const mistakes = [];
+	if (window.innerWidth > WIDE_PX) {
+		all('tr', box).forEach(row => (row.style.gridAutoColumns = '22vw')); /* it then scrolls like a table with more KPIs */
+	}
 	box.scrollIntoView();
 	box.scrollTo(0, 0);
 	if (!is_in_sight(rows[0].querySelector('.number'))) {
@@ -48,7 +52,7 @@ function table_mistakes(box, n_labels) {
 	for (const cell of cells.filter(cell => cell.className === 'number')) {
 		box.scrollTo(box.scrollLeft + box_of(cell).right - box_of(box).left - box.clientWidth, box.scrollHeight);
 		const heading = headings[cells.indexOf(cell)];
-		if (![cell, heading, ...cells.slice(0, n_labels)].every(is_in_sight) || box_of(heading).left !== box_of(cell).left) {
+		if (![cell, heading, ...cells.slice(0, n_labels + 1)].every(is_in_sight) || box_of(heading).left !== box_of(cell).left) {
 			mistakes.push(`“${heading.textContent}” is apart from its labels`);
 		}
 	}
@@ -57,9 +61,11 @@ function table_mistakes(box, n_labels) {
 }
 
 function report_mistakes(n_labels) {
+	const has_verdicts = box_of(document.querySelector('.endings')).bottom <= window.innerHeight;
 	all('details').forEach(details => (details.open = true));
 	const {scrollWidth, clientWidth} = document.documentElement;
 	return [
+		...(has_verdicts ? [] : ['the first screen lacks the verdicts']),
 		...(scrollWidth > clientWidth ? ['the page is wider than the window'] : []),
 		...all('figure').flatMap(figure_mistakes),
 		...all('.table').flatMap(box => table_mistakes(box, n_labels))
