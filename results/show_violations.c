@@ -4,6 +4,7 @@
 #include "base/list_search.h"
 #include "base/text.h"
 #include "reader.h"
+#include "results/violation_place.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -121,13 +122,12 @@ static void print_values(const struct show_row *row, FILE *out)
 	}
 }
 
-/* What the column `instance` contains; NULL: nothing. */
-static const char *place_word(const char *invariant)
+const char *violation_place(const char *invariant, const char *instance)
 {
 	static const char *const words[][2] = {{"election-safety", "term"}, {"view-order", "view or term"},
 		{"slashing", "epoch"}, {"linearizability", "transaction"}, {"isolation", "item"}, {"liveness", NULL},
 		{"gossip", NULL}, {"lease", NULL}};
-	return texts_look_up(words, sizeof(words) / sizeof(words[0]), invariant, "instance");
+	return texts_look_up(words, sizeof(words) / sizeof(words[0]), invariant, instance);
 }
 
 static void print_violation(struct results_file *file, const struct show_row *row, FILE *out)
@@ -138,7 +138,7 @@ static void print_violation(struct results_file *file, const struct show_row *ro
 	show_run(file, row_int(row, "run"), out);
 	fprintf(out, " %s is broken at %s", row_string(row, "invariant"), time);
 	print_nodes(out, row_string(row, "nodes"));
-	const char *place = place_word(row_string(row, "invariant"));
+	const char *place = violation_place(row_string(row, "invariant"), "instance");
 	if (place != NULL) {
 		fprintf(out, ", %s %" PRId64, place, row_int(row, "instance"));
 	}

@@ -151,7 +151,8 @@ static void mark_dispute(struct judge *judge, uint64_t round)
 	}
 }
 
-/* Marks the last handler, and what the violation names: its transactions, or the latest such act of the other validator. */
+/* Marks the last handler, and what the violation names: its transactions, or the latest such act of the other validator. A
+ * reply to a client comes with the last commit of its sender, which shows whether the reply is stale. */
 static void mark_ending(struct judge *judge)
 {
 	const struct story_record *record = judge->record;
@@ -171,6 +172,9 @@ static void mark_ending(struct judge *judge)
 		bool is_named = deed->instance == broken->instance || (broken->of_clients && deed->instance == broken->other);
 		if (is_named && (broken->of_clients ? deed->topic == TOPIC_CLIENT : is_report)) {
 			mark(judge, deed->first_act, FADING);
+		}
+		if (is_named && broken->of_clients && deed->topic == TOPIC_CLIENT) {
+			mark(judge, last_act_of(record, deed->node, TOPIC_COMMIT, deed->first_act), FADING);
 		}
 	}
 }

@@ -1,6 +1,7 @@
 /* A trace as text, with a line for each event. */
 #include "lab/trace.h"
 #include "protocols/graph_events.h"
+#include "results/violation_place.h"
 #include "workloads/app.h"
 #include "workloads/decision_listener.h"
 
@@ -96,9 +97,12 @@ static void print_message(const struct trace_text *text, const struct trace_even
 
 static void print_violation(const struct trace_text *text, const struct trace_event *event, const char *peer)
 {
-	fprintf(text->out, "%s, with %s, at %s %" PRIu64 ": ", event->text, peer,
-		event->of_clients ? "transaction" : instance_word(&text->run), event->instance);
-	fputs(event->detail, text->out);
+	const char *place = event->of_clients ? "transaction" : violation_place(event->text, instance_word(&text->run));
+	fprintf(text->out, "%s, with %s", event->text, peer);
+	if (place != nullptr) {
+		fprintf(text->out, ", at %s %" PRIu64, place, event->instance);
+	}
+	fprintf(text->out, ": %s", event->detail);
 	if (strcmp(event->text, "agreement") == 0 && !event->flags.shows_values) {
 		fprintf(text->out, " (digests %04x and %04x)", (unsigned)(event->view >> 48), (unsigned)(event->digest >> 48));
 	}

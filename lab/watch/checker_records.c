@@ -7,6 +7,7 @@
 #include "engine/ring.h"
 #include "measure/measure.h"
 #include "reachable_quorum.h"
+#include "results/violation_place.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -146,9 +147,9 @@ static void describe_violation(const struct lab *lab, const struct violation *fi
 	if (first->node_a != first->node_b) {
 		n += (size_t)snprintf(out + n, size - n, " and %s%u", c, first->node_b - before);
 	}
-	if (first->transaction || first->instance > 0) {
-		snprintf(out + n, size - n, ", %s %llu", first->transaction ? "transaction" : "instance",
-			(unsigned long long)first->instance);
+	const char *place = first->transaction ? "transaction" : violation_place(first->invariant, "instance");
+	if (first->transaction || (place != nullptr && first->instance > 0)) {
+		snprintf(out + n, size - n, ", %s %llu", place, (unsigned long long)first->instance);
 	} else {
 		char detail[DETAIL_BYTES];
 		violation_in_words(first, detail, sizeof(detail));
