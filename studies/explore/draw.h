@@ -75,6 +75,11 @@ static inline bool is_graph_scene(const struct frame *frame, uint64_t run)
 /* draw_exchange.c: makes the schedule a scene for approximate agreement, in which the writer's liars divide the others. */
 void draw_exchange_scene(struct writer *writer);
 
+/* draw_splits.c: the whole schedule number `run` among those that split the cluster for a long time. */
+void draw_split_schedule(const struct frame *frames, uint64_t seed, uint64_t run, struct schedule *schedule);
+/* Does the frame have lasting splits that its small cases leave out? */
+bool frame_has_splits(const struct frame *frame);
+
 /* draw_members.c: adds changes of members, where the protocol has them. */
 void draw_changes(struct writer *writer);
 /* Adds a single one. False: the protocol has none. */

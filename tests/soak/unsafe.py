@@ -3,10 +3,12 @@
 
     unsafe.py [SEEDS [BUG ...]]   prints a table of the searches, for seeds such as 1,2,3; the bug 0 changes nothing
     unsafe.py --check             tests quickly that new messages are attacked, that undescribed ones are named, and
-                                  that each scenario in unsafe/ breaks its variant but not the original protocol
+                                  that each scenario in unsafe/ breaks its variant but not the original protocol. It
+                                  also reads the summaries of three findings
 
-$SYNOD is the program, and unsafe.diff has the changes. The bugs from 13 on need at least two changes of leader, and
-unsafe/BUG.yaml shows how. A search uses one thread and ends at its first finding. Its CPU time includes the shrinking.
+$SYNOD is the program, and unsafe.diff has the changes. The bugs 13 to 19 need at least two changes of leader, and
+the bugs from 20 on need at least six replicas. unsafe/BUG.yaml shows how. A search uses one thread and ends at its
+first finding. Its CPU time includes the shrinking.
 """
 import itertools
 import json
@@ -28,6 +30,8 @@ CHANGES = {
              16: "the batch that most view changes report wins",
              17: "a new view skips the prepares of batches that have a certificate",
              19: "a replica that prepares a batch again keeps its old certificate",
+             20: "from six replicas on, only the 3f + 1 that begin with the primary vote",
+             21: "a quorum never has more than four replicas",
              0: "nothing has changed"},
     "raft": {9: "a restart forgets the vote", 10: "a priority overrides the check of logs",
              11: "old terms are committed by counting", 12: "the leader answers reads locally",
@@ -87,9 +91,33 @@ def check_schedules():
             assert verdict(schedule, *variant) == "unsafe", f"{schedule} does not break its variant"
 
 
-def rename_votes():
-    """With the bug 99, votes travel under two new kinds, and nothing else changes."""
+def finding(commands, name, bug, *options):
+    """The text of the first finding, which includes its summary."""
+    folder = Path(tempfile.mkdtemp(dir="."), "found")
+    synod(*commands[name][1], f"--set=protocol.bug={bug}", "--runs=2000", "--jobs=1", f"--output={folder}", *options)
+    (path,) = folder.glob("*.yaml")
+    return path.read_text()
+
+
+def check_findings(commands):
+    findings = (finding(commands, "pbft", 21, f"--seed={seed}") for seed in range(1, 9))
+    split = next(text for text in findings if "kind: twins" in text)
+    assert re.search(r"v\d'.* sent ", split), split
+    stall = finding(commands, "pbft", 98, "--set=sweep.protocol.tentative=[on]")
+    assert "Last commit: instance 1." in stall, stall
+    leaders = finding(commands, "raft", 97)
+    (term,) = re.findall(r"election-safety, with v\d, at term (\d+)", leaders)
+    votes = re.findall(rf"(v\S*) +\d+ +sent +vote-answer to (\S*).*: term {term}, vote_granted yes", leaders)
+    assert any(a != b and set(x.split(",")) & set(y.split(",")) for x, a in votes for y, b in votes), leaders
+
+
+def add_bugs():
+    """With the bug 99, votes travel under two new kinds, and nothing else changes. With 98, no view but the first gets
+    beyond one instance. With 97, Raft's servers vote for every candidate."""
     for path, old, new in [
+            ("my-pbft/normal.c", "\twhile (pbft->requests.n > 0) {",
+             "while (pbft->requests.n > 0 && !(BUG(98) && pbft->view > 0 && pbft->next_instance > 1)) {"),
+            ("my-raft/election.c", "if (raft->voted_for != NODE_NONE", "if (!BUG(97) && raft->voted_for != NODE_NONE"),
             ("my-pbft/normal.c", "\tif (BUG(3) && kind == PBFT_COMMIT)",
              "if (BUG(99)) message->kind += 20;\nif (BUG(3) && kind == PBFT_COMMIT)"),
             ("my-pbft/pbft.c", "\tcase PBFT_DECIDE:", "case PBFT_PREPARE + 20: case PBFT_COMMIT + 20: {"
@@ -100,7 +128,7 @@ def rename_votes():
 
 def check():
     commands = make_copies()
-    rename_votes()
+    add_bugs()
     for build, _ in commands.values():
         subprocess.run(f"{build} -O0 -DUNDESCRIBED", shell=True, check=True)
     for name, bug, named in [("pbft", 0, None), ("raft", 0, None), ("pbft", 1, "message kind 14"),
@@ -118,7 +146,8 @@ def check():
     print(f"Under `withhold`, PBFT takes {original:.4f} s, and {renamed:.4f} s with renamed votes.")
     assert renamed == original > 1.5 * honest
     check_schedules()
-    print("[  PASSED  ] 3 test(s).")
+    check_findings(commands)
+    print("[  PASSED  ] 4 test(s).")
 
 
 if __name__ == "__main__":

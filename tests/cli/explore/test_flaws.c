@@ -30,6 +30,16 @@ TEST(learning_finds_what_chance_misses)
 	expect("grep '^  - ' learned/agreement.yaml | grep -vc until", 1, "0\n");
 }
 
+/* Seven validators tolerate two attackers, so the five others form sides of three and two, each with both twins. */
+TEST(the_search_splits_larger_clusters)
+{
+	write_file("seven.yaml", "validators: 7\nprotocol: tendermint\nworkload: requests\nstop: {items: 1}\n");
+	expect("for run in 512 513 514 515 516 517; do $SYNOD explore seven.yaml -j 1 --show $run >split.yaml; "
+		   "grep -Eq 'partition, groups: ..(., ){4}.., .(., ){3}...,' split.yaml && "
+		   "grep -Eq 'twins, nodes: .., .., groups: ..(., ){2}.., .., ...,' split.yaml && exit 0; done; exit 1",
+		0, NULL);
+}
+
 TEST(the_search_encodes_inconsistently)
 {
 	expect(
