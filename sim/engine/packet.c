@@ -113,6 +113,7 @@ const struct batch *node_batch(struct node *node, const transaction_id *transact
 void world_note_flights(const struct world *world, struct flights *flights)
 {
 	flights->n = 0;
+	flights->paid_at = world->events + world->traffic->n_packets_used;
 	if (world->gossip != NULL) {
 		gossip_note(world->gossip);
 	}
@@ -128,6 +129,9 @@ void world_note_flights(const struct world *world, struct flights *flights)
 
 bool world_landed(const struct world *world, struct flights *flights)
 {
+	if (world->events < flights->paid_at) {
+		return false; /* the caller would search all packets again, which takes quadratic time while queues grow */
+	}
 	if (world->gossip != NULL && !gossip_landed(world->gossip)) {
 		return false;
 	}
