@@ -31,7 +31,7 @@ static uint64_t other_bytes(const struct lab *lab)
 	bytes += transactions_bytes(lab) + clients_bytes(lab) + replicas_bytes(lab);
 	bytes += (lab->items->n - lab->items->first) * sizeof(*lab->items->all);
 	bytes += watch_bytes(lab) + outages_bytes(lab->outages);
-	return bytes + measure_bytes(lab->measure);
+	return bytes + measure_bytes(lab);
 }
 
 uint64_t memory_held(const struct lab *lab)

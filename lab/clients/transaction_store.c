@@ -27,7 +27,7 @@ uint64_t transactions_bytes(const struct lab *lab)
 	const struct transactions *transactions = lab->transactions;
 	return (transactions->n - transactions->first) * sizeof(*transactions->list) +
 		transactions->records_capacity * sizeof(*transactions->records) +
-		transactions->in_favour_capacity * set_words(lab) * sizeof(uint64_t) + backlog_bytes(lab);
+		transactions->in_favour_capacity * set_words(lab) * sizeof(uint64_t);
 }
 
 transaction_id transaction_new(const struct outside *from, uint32_t item, const struct command *command)

@@ -14,8 +14,6 @@ bool backlog_may_hold(const struct lab *lab, const struct node *node);
 /* Puts a request that has arrived into the queue, which must be limited. False: the queue is full. */
 bool backlog_admits(const struct node *node, transaction_id id);
 void backlog_free(struct lab *lab);
-/* Bytes that grow with the run. */
-uint64_t backlog_bytes(const struct lab *lab);
 
 /* The length of the queue at the end of a window of /series; NaN where it is unlimited. Ask for the windows in their order,
  * with one cursor that begins at 0. */

@@ -4,6 +4,7 @@
 
 #include "base/poison.h"
 
+#include <math.h>
 #include <string.h>
 
 #define PEAKS "latency: {kind: lognormal, median: 2 ms, sigma: 0.5}"
@@ -208,5 +209,37 @@ TEST(late_validators_cannot_tell)
 		assert_true(runs[0]->summary.bytes < runs[1]->summary.bytes || POISONED_FOR_GOOD);
 		outcome_close(runs[0]);
 		outcome_close(runs[1]);
+	}
+}
+
+static void assert_same_series(const struct outcome *a, const struct outcome *b)
+{
+	assert_int_equal(n_rows(a, TABLE_SERIES), n_rows(b, TABLE_SERIES));
+	for (size_t row = 0; row < n_rows(a, TABLE_SERIES); row++) {
+		assert_int_equal(int_at(a, TABLE_SERIES, row, "arrived"), int_at(b, TABLE_SERIES, row, "arrived"));
+		assert_int_equal(int_at(a, TABLE_SERIES, row, "outstanding"), int_at(b, TABLE_SERIES, row, "outstanding"));
+		const double latency_s = real_at(b, TABLE_SERIES, row, "latency_mean_s");
+		if (!isnan(latency_s)) {
+			assert_near(real_at(a, TABLE_SERIES, row, "latency_mean_s"), latency_s, 1e-12);
+		}
+	}
+}
+
+/* The second run is planned with the usual delay, but a slow validator makes it so long that its windows grow after items have been discarded. */
+TEST(a_series_keeps_no_items)
+{
+	static const char *const runs[] = {"stop: {items: 40000}\n",
+		"stop: {items: 40000}\nseries: {window: auto}\nnetwork: {latency: 1 us}\nnode: {receive: 10 ms}\n"};
+	for (size_t i = 0; i < sizeof(runs) / sizeof(*runs); i++) {
+		static const char text[] = "validators: 1\nprotocol: central\nworkload: requests\n%srecord: [%s]\n";
+		struct outcome *sums = run_text(text, runs[i], "series");
+		struct outcome *keeps = run_text(text, runs[i], "series, decisions");
+		assert_same_series(sums, keeps);
+		assert_true(i == 0 || n_rows(sums, TABLE_SERIES) > 1000);
+		struct outcome *none = run_text(text, runs[i], "");
+		assert_true(sums->summary.bytes < 2 * none->summary.bytes);
+		outcome_close(none);
+		outcome_close(sums);
+		outcome_close(keeps);
 	}
 }
