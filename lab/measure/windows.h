@@ -12,7 +12,8 @@ struct windows {
 	sim_time planned_ns; /* the round length of which the planned run has about 50 */
 };
 
-struct windows windows_plan(const struct scenario *scenario);
+/* `has_series`: the run records the table `series`. */
+struct windows windows_plan(const struct scenario *scenario, bool has_series);
 /* The length of all windows of `series` if the run ends at this time. It is a multiple of the length at each earlier time. */
 sim_time windows_length_ns(const struct windows *windows, sim_time end);
 /* The first round time after `at`. These times are planned_ns apart, and further once a hundred such steps have passed. */
