@@ -118,7 +118,7 @@ const struct kpi_table nakamoto_kpis[] = {
 					"attackers' fraction of the blocks in the final chain, including a withheld branch that is certain "
 					"to win; undefined without an attack on the protocol"},
 			{KPI(SHARE, "double_spent", "payments undone", double_spent), .traits = KPI_OF_SYSTEM,
-				.shown = {.heading = "double-spent", .decimals = 4, .not_zero = true},
+				.importance = KPI_OUTCOME, .shown = {.heading = "double-spent", .decimals = 4, .not_zero = true},
 				.help = "fraction of confirmed payments that were reverted by the attack `double-spend`"},
 			{KPI(VALUE, "growth_per_s", "growth of the chain", nakamoto_growth), .traits = KPI_OF_SYSTEM,
 				.unit = "blocks/s", .more_is_better = true,

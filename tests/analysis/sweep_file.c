@@ -1,5 +1,7 @@
 #include "sweep_file.h"
 
+#include "results/kpi.h"
+
 #include <dirent.h>
 #include <math.h>
 #include <stdio.h>
@@ -244,7 +246,13 @@ char *compared(const char *path, struct compare_request request, int wanted)
 char *figures_error(const struct figures_request *request, int status)
 {
 	struct results_error error = {{0}};
-	int found = figures_plot(request, &error);
+	/* The program would supply the declarations of its KPIs. */
+	static const struct kpi corruption = {"corruption_rate", .shown.heading = "corrupted", .importance = KPI_OUTCOME};
+	static const struct kpi latency = {"latency_mean_s", .shown.heading = "latency", .importance = KPI_SERVICE};
+	struct figures_request declared = *request;
+	declared.kpis = (const struct kpi *const[]){&corruption, &latency};
+	declared.n_kpis = 2;
+	int found = figures_plot(&declared, &error);
 	if (found != status) {
 		fail_msg("status %d, not %d: %s", found, status, error.text);
 	}

@@ -90,7 +90,7 @@ TEST(a_table_for_a_paper_says_why_a_winner_may_be_unfair)
 		"s.yaml", "workload: requests\nstop: {items: 5}\nsweep: {protocol: [raft, eventual], validators: [3, 5]}\n");
 	expect("$SYNOD run s.yaml -q --latex --kpi latency_mean_s --across validators 2>/dev/null", 0,
 		"answers before its replicas agree");
-	expect("$SYNOD run s.yaml -q --across validators | head -n 1 | grep changed | grep -E 'items/s|latency'", 0, NULL);
+	expect("$SYNOD run s.yaml -q --across validators | head -n 1 | grep latency", 0, NULL);
 }
 
 TEST(columns_that_would_shrink_the_letters_continue_below)

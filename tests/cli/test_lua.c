@@ -107,7 +107,7 @@ TEST(new_scripts_run)
 		"own.lua: edit this script, and run it with `synod run textbook-pbft --set "
 		"protocol=own.lua`\n");
 	expect(
-		"$SYNOD run textbook-pbft -q --set protocol=own.lua --set sweep.protocol.needed='[2, 3]' --set stop.items=20 --long",
+		"$SYNOD run textbook-pbft -q --set protocol=own.lua --set sweep.protocol.needed='[2, 3]' --set stop.items=20 --kpi decided",
 		0, "completed       20");
 	expect("$SYNOD new mean.lua --kind aggregator && printf '5\\n1\\n3\\n' | $SYNOD eval mean.lua -", 0, "\n3\n");
 	expect("$SYNOD new ./graph --kind graph", 2, "./graph.lua would hide the library");

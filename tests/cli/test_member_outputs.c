@@ -121,7 +121,7 @@ TEST(the_template_removes_the_attackers_and_travels_in_an_archive)
 {
 	expect("$SYNOD new own.lua --kind membership", 0, "synod run new/members --set membership=own.lua");
 	expect("$SYNOD new study --like new/members && $SYNOD run study.yaml --set membership=own.lua -o own.h5 | "
-		   "grep \"msgs/item.*mean bad seats.*attackers out\"",
+		   "grep \"attackers out.*mean bad seats.*msgs/item\"",
 		0, NULL);
 	/* The review and the node of each member that loses its seat. */
 	expect("$SYNOD show own.h5 --table membership --csv | awk -F, '$7 == 1 && $14 == -1 { print $2 \":\" $6 }' | xargs",
@@ -171,6 +171,7 @@ TEST(no_output_calls_a_rate_worse_because_attackers_were_removed)
 	expect("sed '/^claims/,$d' rates.yaml >ranks.yaml && $SYNOD effect ranks.yaml --assumptions -q "
 		   "--set scorer=reputation --kpi false_accept_rate" ONE_LINE,
 		0, "since the study has no supported claim or clear ranking");
-	expect("$SYNOD plot rates.h5 -o default.svg && grep -q 'mean seats' default.dat && ! grep predictions default.dat",
+	expect(
+		"$SYNOD run ranks.yaml -q -o ranks.h5 >said && $SYNOD plot ranks.h5 -o default.svg && grep -q 'mean seats' default.dat && ! grep predictions default.dat",
 		0, NULL);
 }

@@ -21,13 +21,14 @@ extern const struct kpi_event first_alarm;
 /* The KPIs of alarms, with the application's functions for their values. */
 #define ALARM_KPIS(delay, change_from, false_alarms, noticed) \
 	{KPI(TIME, "alarm_delay_s", "time to the alarm", delay), .covers = COVERS_EVENTS, .event = &first_alarm, \
-		.shown = {.heading = "alarm s", .decimals = 3}, .shown_with = "false_alarms_per_1000", \
+		.importance = KPI_OUTCOME, .shown = {.heading = "alarm s", .decimals = 3}, \
+		.shown_with = "false_alarms_per_1000", \
 		.help = "delay until the monitor's first correct alarm. It is measured from the first falsified report " \
 				"of the validator that the alarm flags, or from the start of the drift. Undefined if there was " \
 				"no correct alarm"}, \
 		{KPI(SHARE, "noticed", "runs with a noticed change", noticed), .share_of = SHARE_OF_RUNS, \
-			.more_is_better = true, .traits = KPI_OF_SYSTEM, .shown = {.heading = "noticed", .decimals = 2}, \
-			.shown_with = "false_alarms_per_1000", \
+			.importance = KPI_SERVICE, .more_is_better = true, .traits = KPI_OF_SYSTEM, \
+			.shown = {.heading = "noticed", .decimals = 2}, .shown_with = "false_alarms_per_1000", \
 			.help = "1 if the monitor detected the attack or drift, and 0 if it had raised no correct alarm by the " \
 					"end of the run; undefined if there was nothing to detect"}, \
 		{KPI(TIME, "change_from_s", "beginning of the change", change_from), .repeats = KPI_REDUNDANT, \
@@ -36,8 +37,8 @@ extern const struct kpi_event first_alarm;
 					"the start of a drift"}, \
 	{ \
 		KPI(VALUE, "false_alarms_per_1000", "false alarms in 1000 items", false_alarms), \
-			.traits = KPI_OF_SYSTEM, .shown = {.heading = "false alarms/1000 items", .decimals = 2}, \
-			.shown_with = "false_alarms_per_1000", \
+			.importance = KPI_OUTCOME, .traits = KPI_OF_SYSTEM, \
+			.shown = {.heading = "false alarms/1000 items", .decimals = 2}, .shown_with = "false_alarms_per_1000", \
 			.help = "false alarms of the monitor per 1000 items. An alarm is false if it flags a validator that had " \
 					"not attacked, or flags the decisions although the scenario injected no drift. An alarm about a " \
 					"real change in your own data is therefore also counted as false. `record: [alarms]` lists all " \

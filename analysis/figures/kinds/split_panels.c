@@ -1,8 +1,6 @@
 /* Gives the values of a swept key a default panel each, if the key has no place along x or in the legend (panels.h). */
 #include "panels.h"
 
-#include "tables/headings.h"
-
 #include <math.h>
 
 #define CHANGE_MIN .1 /* of a mean; a smaller change is not worth further panels */
@@ -61,16 +59,10 @@ static struct split find_split(const struct frame *frame, uint64_t placed, const
 	return (struct split){1};
 }
 
-/* The first split may take the panels of all later KPIs, and the others only those from the fourth. Some KPIs always stay,
- * since they are the user's own, or the price or the gain of a part. */
-static bool may_yield(const struct study_panel *stated, unsigned kept, size_t i, bool to_first)
+/* The first split may take the panels of all later KPIs, and the others only those from the fourth. */
+static bool may_yield(unsigned kept, size_t i, bool to_first)
 {
-	if ((kept >> i & 1) != 0) {
-		return false;
-	}
-	const char *kpi = stated[i].kpis.texts[0];
-	return (to_first || i + 1 >= PLAIN_PANELS) && strncmp(kpi, "own_", strlen("own_")) != 0 &&
-		!cell_is_one_of(kpi, "stalled|halted|changed_rate|disagreement|divergence|seats_of_attackers_mean");
+	return (kept >> i & 1) == 0 && (to_first || i + 1 >= PLAIN_PANELS);
 }
 
 /* All splits have the same number of parts, so that they fill whole rows. */
@@ -84,7 +76,7 @@ static void plan_splits(const struct frame *frame, uint64_t placed, const struct
 	for (size_t i = 0; i < n; i++) {
 		size_t n_max = STUDY_PANELS_MAX + 1 - n_panels;
 		for (size_t k = i + 1; k < n; k++) {
-			n_max += splits[k].n > 0 && may_yield(stated, kept, k, n_parts == 0);
+			n_max += splits[k].n > 0 && may_yield(kept, k, n_parts == 0);
 		}
 		const struct split split = find_split(frame, placed, stated[i].kpis.texts[0], n_max);
 		if (splits[i].n == 0 || split.n == 1 || (n_parts > 0 && split.n != n_parts)) {
@@ -94,7 +86,7 @@ static void plan_splits(const struct frame *frame, uint64_t placed, const struct
 		n_panels += split.n - 1;
 		for (size_t k = n - 1; n_panels > STUDY_PANELS_MAX; k--) {
 			assert(k > i);
-			if (splits[k].n > 0 && may_yield(stated, kept, k, n_parts == 0)) {
+			if (splits[k].n > 0 && may_yield(kept, k, n_parts == 0)) {
 				splits[k].n = 0;
 				n_panels--;
 			}
