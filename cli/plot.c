@@ -15,7 +15,8 @@
 #include <string.h>
 
 static const struct option_spec options[] = {
-	{"--kind", "-k", "KIND", "the kind of figure (see --list; default: every kind that the file has data for)"},
+	{"--kind", "-k", "KIND",
+		"the kind of figure (see --list). By default, a folder gets every kind that the file has data for, and a single file such as x.png gets the one that suits the study best"},
 	{"--kpi", NULL, "KPI", "the KPI to show, for kinds that can show several"},
 	{"--by", NULL, "KEY", "the swept key to compare by (default: the first)"},
 	{"--x", NULL, "KEY",
@@ -28,7 +29,7 @@ static const struct option_spec options[] = {
 		"add theoretical predictions to the kinds `box`, `violin`, `line` and `scaling`; in `severity`, mark the "
 		"number of attackers that the aggregator tolerates"},
 	{"--log", NULL, "AXES",
-		"the axes that are logarithmic: `x`, `y`, `x,y` or `none` (with --kind). The kinds `line`, `pareto`, `scatter` and `limit` allow both axes. Only y can be logarithmic in `box`, `series` and `rounds`, and only x in `latency-cdf`"},
+		"the axes that are logarithmic: `x`, `y`, `x,y` or `none` (with --kind). The kinds `line`, `pareto`, `scatter` and `limit` allow both axes. Only y can be logarithmic in `box`, `series`, `errors` and `rounds`, and only x in `latency-cdf`"},
 	{"--width", NULL, "WIDTH",
 		"the figure's width: a length such as 8 cm, 3.3 in or 229.5pt, or the word `column` (8.5 cm) or `page` (17.5 "
 		"cm); by default, it depends on the content"},

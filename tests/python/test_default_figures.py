@@ -3,6 +3,7 @@
 import os
 import re
 import subprocess
+import warnings
 import zipfile
 from pathlib import Path
 
@@ -75,33 +76,25 @@ class Subjects(Case):
         result = synod.run({**PARCELS, "attacks": [{"kind": "random", "count": 2}]},
                            sweep={"node.signature_size": ["32 B", "1 kB", "8 kB"], "aggregator": ["mean", "median"],
                                   "protocol": ["raft", "pbft"]})
-        self.expect(result, ["panels", "line"], "traffic per item")
-        self.assertEqual(series(result.plot("line"))[0], "corrupted decisions (%)")
-        for option in {"kpi": "corruption_rate"}, {"ylabel": "errors"}, {"height": "6 cm"}, {"yrange": (0, 100)}:
-            self.assertEqual(series(result.plot("line", **option)), ["corrupted decisions (%)"])
+        self.expect(result, ["panels"], "traffic per item")
+        self.assertEqual(series(result.plot("line")), ["mean absolute error (kg)"])
 
-    def test_a_size_with_two_values_shows_the_traffic_without_a_kind(self):
+    def test_without_a_kind_python_gets_the_figure_of_the_program_and_no_warning(self):
         result = synod.run(SMALL, sweep={"node.signature_size": ["32 B", "1 kB"]})
-        self.expect(result, [None], "traffic per item")
-        self.assertEqual(result.plot(kpi="latency_mean_s").svg, result.plot("box", kpi="latency_mean_s").svg)
-        plain = synod.run(SMALL, sweep={"protocol": ["raft", "pbft"]})
-        self.assertEqual(plain.plot().svg, plain.plot("box").svg)
+        with warnings.catch_warnings():
+            warnings.simplefilter("error")
+            self.expect(result, [None], "traffic per item")
+        self.assertEqual(result.plot().svg, result.plot("panels").svg)
 
     def test_an_added_kpi_may_split_the_curves(self):
-        """The latency depends neither on the size of signatures nor on the aggregator, but the added KPIs do."""
-        sizes = synod.run({"workload": "requests", "stop": {"items": 10}},
-                          sweep={"validators": [4, 7, 10], "protocol": ["raft", "pbft"],
-                                 "node.signature_size": ["32 B", "1 kB"]})
+        """The latency does not depend on the aggregator, but the added error does."""
         errors = synod.run({**PARCELS, "record": ["series"], "stop": {"time": "3 s"},
                             "attacks": [{"kind": "random", "count": 2}]},
                            sweep={"protocol": ["raft", "pbft"], "aggregator": ["mean", "median"]})
-        for result, kind, added in (sizes, "line", "traffic per item"), (errors, "series", "mean absolute error"):
-            with self.subTest(kind):
-                usual = result.plot(kind, height="15 cm").data  # with this option, no KPI is added
-                self.assertEqual(set(usual["group"]) - {""}, {"raft", "pbft"})
-                groups = set(result.plot(kind).data["group"]) - {""}
-                self.assertEqual(len(groups), 4)
-                self.expect(result, [kind], added)
+        usual = errors.plot("series", height="15 cm").data  # with this option, no KPI is added
+        self.assertEqual(set(usual["group"]) - {""}, {"raft", "pbft"})
+        self.assertEqual(len(set(errors.plot("series").data["group"]) - {""}), 4)
+        self.expect(errors, ["series"], "mean absolute error")
 
     def test_an_overload_shows_the_throughput(self):
         result = synod.run({**PARCELS, "validators": 4, "node": {"like": "board", "verify": "5 ms"},
@@ -109,21 +102,20 @@ class Subjects(Case):
                            sweep={"workload.arrivals.rate": [10, 20, 1000], "aggregator": ["mean", "median"],
                                   "protocol": ["none", "pbft"]})
         self.assertTrue(result.runs["overloaded"].any())
-        for kind in "panels", "line":
-            self.assertIn("throughput", " ".join(series(result.plot(kind))), kind)
+        self.assertIn("throughput", " ".join(series(result.plot("panels"))))
 
     def test_a_threshold_shows_both_error_rates(self):
         result = synod.run({**PARCELS, "scorer": "mad", "attacks": [{"kind": "inflation", "share": .3, "count": 2}],
                             "aggregator": "mean"},
-                           sweep={"scorer.threshold": [.05, .4, .8], "protocol": ["raft", "pbft"]})
-        self.expect(result, ["panels", "line"], "bad predictions accepted", "honest predictions rejected")
+                           sweep={"scorer.threshold": [.05, .4, .8]})
+        self.expect(result, ["panels"], "bad predictions accepted", "honest predictions rejected")
 
     def test_a_backdoor_shows_its_success(self):
         result = synod.run({"validators": 5, "protocol": "central", "workload": {"kind": "fltrain", "quorum": "n"},
                             "stop": {"items": 4}, "attacks": [{"kind": "backdoor", "count": 1}]},
                            sweep={"aggregator": ["mean", "median"], "attacks.0.scale": [1, 4, 8]})
-        self.expect(result, ["panels", "line", "heat"], "accuracy", "success of the backdoor")
-        cells = result.plot("heat").data
+        self.expect(result, ["panels"], "accuracy", "success of the backdoor")
+        cells = result.plot("heat", kpi="backdoor_success").data
         numpy.testing.assert_allclose(cells[cells["series"] == "success of the backdoor (%)"]["worst mean"],
                                       100 * result.runs["backdoor_success"], atol=1e-6)
 

@@ -222,7 +222,8 @@ TEST_WITH(test_svg_bytes, folder_setup, folder_teardown)
 			figure_kinds[i] == &figure_sources || figure_kinds[i] == &figure_influence ||
 			figure_kinds[i] == &figure_scatter || figure_kinds[i] == &figure_strategies ||
 			figure_kinds[i] == &figure_confusion || figure_kinds[i] == &figure_rounds ||
-			figure_kinds[i] == &figure_panels || figure_kinds[i] == &figure_seats) {
+			figure_kinds[i] == &figure_panels || figure_kinds[i] == &figure_seats ||
+			figure_kinds[i] == &figure_errors) {
 			continue; /* no key of this sweep has three numbers, nothing is waited for or stops, no path or reading is recorded */
 		}
 		snprintf(name, sizeof(name), "%s.svg", figure_kinds[i]->name);
@@ -688,26 +689,12 @@ TEST_WITH(test_curves_that_hide_each_other, folder_setup, folder_teardown)
 {
 	const char *path = in_folder(state, "r.h5"), *figures = in_folder(state, "figures");
 	write_topologies(path, 1);
-	expect_figures(FIGURES(path, figures, .name = "one"), 0); /* a line, since a number is swept */
+	expect_figures(FIGURES(path, figures, .kind = "line", .name = "one"), 0);
 	expect_text(caption_of(figures, "one.gp"), "Some curves coincide: raft ≈ pbft.");
 	expect_figures(FIGURES(path, figures, .kind = "line", .logarithmic = FIGURE_Y), 0);
 	expect_text(caption_of(figures, "line.gp"), "Some curves coincide: raft ≈ pbft.");
 	expect_figures(FIGURES(path, figures, .kind = "line", .y_range = {2, 2.5}), 0);
 	expect_text(caption_of(figures, "line.gp"), NOT "coincide");
-}
-
-/* Scorers and attackers change the decisions, and only the protocol changes the latency. */
-TEST_WITH(test_a_single_figure_shows_a_change, folder_setup, folder_teardown)
-{
-	const char *path = in_folder(state, "sweep.h5"), *figures = in_folder(state, "figures");
-	sweep_write(path, &(struct sweep){0});
-	struct figures_request request = *FIGURES(path, figures, .name = "one");
-	expect_figures(&request, 0);
-	expect_text(caption_of(figures, "one.gp"), "latency of items");
-	request.where = (const char *const[]){"protocol=raft"};
-	request.n_where = 1;
-	expect_figures(&request, 0);
-	expect_text(caption_of(figures, "one.gp"), "accuracy of decisions");
 }
 
 TEST_WITH(test_a_column_fits_a_page, folder_setup, folder_teardown)
