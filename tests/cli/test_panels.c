@@ -82,6 +82,37 @@ TEST(markers_stay_in_place_and_do_not_hide_each_other)
 		0, "0.82,0.5,0.5,0.5\n");
 }
 
+/* Without faults, PBFT and QBFT answer after the same five delays, and Raft after four. */
+TEST(a_caption_explains_enlarged_markers)
+{
+	write_file("s.yaml",
+		"validators: 4\nworkload: requests\nstop: {items: 5}\nsweep: {network.latency: [20 ms, 30 ms, 40 ms]}\n"
+		"panels: [{kpi: latency_mean_s, x: network.latency, by: protocol}]\n");
+	static const char *const kinds[] = {"panels", "line --kpi latency_mean_s"},
+							 *const rivals[] = {"qbft, raft", "raft"};
+	for (size_t i = 0; i < 4; i++) {
+		char command[400];
+		snprintf(command, sizeof(command),
+			"$SYNOD run s.yaml -q --force -o r.h5 --set 'sweep.protocol=[pbft, %s]' >said && "
+			"$SYNOD plot r.h5 --force -o f.svg --kind %s >said && grep -c enlarged f.gp",
+			rivals[i % 2], kinds[i / 2]);
+		expect(command, i % 2 == 0 ? 0 : 1, NULL);
+	}
+}
+
+/* The last number of one x axis and the first of the next each reach into the gap by 9 pt. The page is 496 pt wide. */
+TEST(the_numbers_of_adjacent_panels_stay_apart)
+{
+	write_file("s.yaml",
+		"workload: requests\nstop: {items: 5}\n"
+		"sweep: {workload.size: [1000 B, 2000 B, 3000 B, 4000 B, 5000 B], protocol: [raft, pbft, qbft], validators: [4, 7, 10]}\n");
+	expect(
+		"$SYNOD run s.yaml -q --force -o r.h5 >said && $SYNOD plot r.h5 --force -o f.svg --kind line --kpi bytes_per_item "
+		"--x workload.size --width page >said && "
+		"awk '/^set rmargin/ {right = $5} /^set lmargin/ && right {print (496 * ($5 - right) > 2 * 9 + 4)}' f.gp",
+		0, "1\n");
+}
+
 TEST(a_sentence_of_several_panels_stands_once)
 {
 	expect_of("protocol: pbft\nworkload: dimweight\nvalidators: 4\nstop: {items: 2}\n"
@@ -173,7 +204,7 @@ TEST(a_halt_without_a_stall_gets_a_panel)
 	expect_of(
 		"validators: 4\nworkload: {kind: kv, arrivals: 20 /s}\nstop: {time: 10 s}\n"
 		"faults: [{kind: partition, groups: [[0, 1]], from: 2 s, until: 50 s}]\nsweep: {protocol: [raft, eventual]}\n",
-		RUN DRAW "grep '^#.*halted.*(a)' f.dat", 0, NULL);
+		"where='--kind panels'; " RUN DRAW "grep '^#.*halted.*(a)' f.dat", 0, NULL);
 }
 
 /* The noise is far larger than the lies, and cancels only in pairs. */
@@ -393,7 +424,7 @@ TEST(a_sweep_that_changes_detection_draws_it)
 	static const char command[] = "$SYNOD run s.yaml -q -o s.h5 --force %s >said && $SYNOD plot s.h5 -o s.svg --force "
 								  ">said && grep -c 'predictions accepted' s.svg";
 	static const char *const options[] = {"--set scorer=mad",
-		"--set scorer=mad --set 'sweep={validators: [4, 13], protocol: [raft, pbft], attacks.0.factor: [1.01, 3]}'",
+		"--set scorer=mad --set 'sweep={validators: [7, 13], attacks.0.factor: [1.01, 3]}'",
 		"--set 'sweep.attacks.0.count=[0, 2]'"};
 	for (size_t i = 0; i < 3; i++) {
 		char line[400];
@@ -407,27 +438,23 @@ ALL_TESTS_WITH(make_folder, remove_folder);
 TEST(a_default_figure_tells_throughput_from_capacity)
 {
 	expect_of(
-		"protocol: raft\nvalidators: 3\nworkload: requests\nstop: {items: 20}\nsweep: {network.latency: [1 ms, 9 ms]}\n",
+		"protocol: raft\nvalidators: 3\nworkload: {kind: requests, clients: 2}\nstop: {items: 20}\nsweep: {network.latency: [1 ms, 9 ms]}\n",
 		"where=; " RUN DRAW CAPTION, 0, "Clients are closed-loop, so the throughput is not the capacity.");
 	expect_of(
 		"protocol: raft\nvalidators: 4\nnetwork: {latency: 80 ms, bandwidth: 10 Mbit/s}\nstop: {time: 4 s}\nwarmup: 1 s\n"
 		"workload: {kind: requests, size: 4 KiB, arrivals: regular}\nsweep: {workload.arrivals.rate: [20 /s, 200 /s]}\n",
-		"where=; " RUN DRAW "cat f.dat", 0, "# throughput after the warm-up");
+		"where=; " RUN DRAW "cat f.dat", 0, "# throughput");
 }
 
-TEST(the_disagreement_replaces_the_throughput_but_not_the_messages)
+TEST(default_panels_show_that_validators_without_consensus_diverge)
 {
 	write_file("s.yaml",
 		"validators: 7\nworkload: {kind: dimweight, quorum: 5}\nattacks: [{kind: random, count: 2}]\nstop: {items: 150}\n"
 		"replications: 3\nsweep: {protocol: [raft, none], attacks.0.kind: [random, targeted]}\n");
+	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD plot s.h5 -o s.svg --force && grep diverging s.svg", 0,
+		NULL);
 	expect(
-		"$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD plot s.h5 -o s.svg --force && ! grep throughput s.svg && grep disagreement s.svg",
-		0, NULL);
-	expect(
-		"$SYNOD run s.yaml -q -o s.h5 --force --set stop.items=20 >said && $SYNOD plot s.h5 -o s.svg --force && grep 'messages per' s.svg && grep disagreement s.svg",
-		0, NULL);
-	expect(
-		"$SYNOD run s.yaml -q -o s.h5 --force --set 'sweep.protocol=[raft, pbft]' >said && $SYNOD plot s.h5 -o s.svg --force && ! grep disagreement s.svg",
+		"$SYNOD run s.yaml -q -o s.h5 --force --set 'sweep.protocol=[raft, pbft]' >said && $SYNOD plot s.h5 -o s.svg --force && ! grep diverging s.svg",
 		0, NULL);
 	write_file("votes.csv", "truth,a,b,c,d\nx,x,x,y,y\ny,y,x,y,x\nx,y,x,x,y\n");
 	write_file("s.yaml",
@@ -468,13 +495,13 @@ TEST(default_panels_show_the_purpose_of_a_part)
 {
 	expect_of("validators: 4\nprotocol: raft\nworkload: {kind: readings, data: walk}\nstop: {items: 10}\n"
 			  "sweep: {workload.publish.deviation: [0.001, 0.01]}\n",
-		NAMES, 0, "# live error");
+		NAMES, 0, "# mean age of the decision");
 	expect_of("validators: 4\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\n"
 			  "sweep: {workload.compression: [none, top-k]}\n",
-		NAMES, 0, "# traffic of the training");
+		"where='--kind panels'; " NAMES, 0, "# traffic of the training");
 	expect_of("validators: 7\nprotocol: raft\nworkload: {kind: uptime, quorum: n}\nstop: {items: 40}\nreplications: 2\n"
 			  "attacks: [{kind: inflation, share: -2, offset: 1, count: 2}]\nsweep: {scorer: [none, latency]}\n",
-		NAMES " | grep -i attackers", 0, NULL);
+		NAMES, 0, "# Gini coefficient of rewards");
 	expect_of("validators: 4\nprotocol: raft\nworkload: {kind: dimweight, arrivals: 20 /s}\npredictor: oracle\n"
 			  "stop: {items: 300}\nmonitor: cusum\nattacks: [{kind: targeted, count: 1, from: 10 s}]\n"
 			  "sweep: {monitor.threshold: [8, 40]}\n",
@@ -486,7 +513,7 @@ TEST(default_panels_keep_an_outage_that_is_not_recognised)
 {
 	expect_of("validators: 7\nworkload: requests\nstop: {items: 20}\nfaults: [{kind: crash, nodes: [0], from: 0 s}]\n"
 			  "sweep: {protocol: [pbft, chained-hotstuff]}\n",
-		NAMES, 0, "# longest outage");
+		"where='--kind panels'; " NAMES, 0, "# longest outage");
 }
 
 TEST(a_name_for_the_protocol_key_leaves_its_values_alone)

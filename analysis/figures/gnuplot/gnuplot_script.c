@@ -31,6 +31,7 @@
 #define TIC_GAP_PT 4.0      /* between names along x */
 #define HEIGHT_MAX_PT 610.0 /* 21.5 cm: a page's text, without a caption of LaTeX */
 #define GUTTER_PT 3.0       /* keeps a label along y away from the panel to its left */
+#define NAMED_GAP_PT 8.0    /* between panels with names along x and one y axis */
 #define PANEL_MIN_PT 55.0
 #define PANEL_LEAST_PT 40.0 /* with --height: room for four numbers along y */
 #define ROW_LEAST 0.75      /* with --height: the share of their usual height that named rows need */
@@ -155,16 +156,25 @@ size_t plot_name_x(struct plot *plot, const struct axis *x)
 	return n_lines;
 }
 
+/* The gap between two panels of a row. `first_pt` is the room for the y axis of the first one. */
+static double gap_pt(const struct page *page, double first_pt)
+{
+	if (!page->shared_y) {
+		return first_pt + GUTTER_PT;
+	}
+	if (page->x == NULL) {
+		return TIC_NUMBER_PT; /* the numbers at the ends of both x axes reach into the gap by half of their width */
+	}
+	return NAMED_GAP_PT;
+}
+
 static void set_sizes(struct plot *plot, size_t n_legend_rows, size_t n_title_lines, size_t n_caption_lines)
 {
 	const struct page *page = &plot->page;
 	char own[512];
 	const char *y_label = plot->request->y_label != NULL ? plot->request->y_label : page->y_label;
 	double numbers = 47 + LEADING_PT * (double)(wrap_y(page, y_label == NULL ? "" : y_label, own) - 1);
-	double first = page->left_pt > 0 ? page->left_pt : numbers,
-		   others = !page->shared_y                                    ? first + GUTTER_PT
-		: page->left_pt > 0 || range_is_given(&plot->request->x_range) ? 18
-																	   : 8;
+	double first = page->left_pt > 0 ? page->left_pt : numbers, others = gap_pt(page, first);
 	double right = plot_right_pt(page);
 	plot->left = first;
 	double free_pt = plot->width - first - right - others * (double)(page->columns - 1);

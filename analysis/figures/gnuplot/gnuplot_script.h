@@ -56,6 +56,7 @@ struct legend_item {
 
 /* The size of a marker that lies under n others. */
 #define PLOT_MARKER(n) (.5 + .32 * (double)((n) < 3 ? (n) : 3))
+#define NESTED_MARKERS "Markers or lines are enlarged where others would hide them."
 
 struct page {
 	const char *title;

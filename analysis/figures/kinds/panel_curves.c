@@ -14,8 +14,9 @@
 #define LEGEND_ROW_PT 9.0
 #define OWN_LEGEND_ROWS_MAX 2
 #define SYMBOL_PT 14.0
-#define MARKER_PT 4.5 /* the room for a marker */
-#define NESTED_MAX 3  /* lines or markers that grow to show under others */
+#define MARKER_PT 4.5        /* the room for a marker */
+#define USUAL_PANEL_PT 125.0 /* the width and the height of a panel */
+#define NESTED_MAX 3         /* lines or markers that grow to show under others */
 
 /* The legend's entry for these values. A new entry comes after the others of its key. */
 static struct meaning *meaning_of(struct panels *panels, const char *key, const char *name)
@@ -240,12 +241,12 @@ void panel_draw_legend(const struct panels *panels, size_t i, struct plot *plot)
 	}
 }
 
-static bool are_near(
-	const struct panel *axes, const struct plot *plot, const struct spot *a, const struct spot *b, double pt)
+/* The caption explains enlarged markers, and its length decides the panels' size. Distances therefore refer to a usual size. */
+static bool are_near(const struct panel *axes, const struct spot *a, const struct spot *b, double pt)
 {
 	return a->y.n > 0 && b->y.n > 0 &&
-		axis_distance(a->x.mean, b->x.mean, axes->x_min, axes->x_max, axes->log_x) * plot->panel_width < pt &&
-		axis_distance(a->y.mean, b->y.mean, axes->y_min, axes->y_max, axes->log_y) * plot->page.panel_pt < pt;
+		axis_distance(a->x.mean, b->x.mean, axes->x_min, axes->x_max, axes->log_x) * USUAL_PANEL_PT < pt &&
+		axis_distance(a->y.mean, b->y.mean, axes->y_min, axes->y_max, axes->log_y) * USUAL_PANEL_PT < pt;
 }
 
 /* The x at which a point is drawn. Only along names do markers stand side by side, since a shift would falsify a number. */
@@ -261,7 +262,7 @@ static double drawn_x(const struct own_panel *panel, const struct plot *plot, si
 
 /* The number of later curves that lie on the i-th point of a curve. With `line`, it is the number of solid lines of other colours that lie
  * on the line to this point. */
-static size_t count_above(const struct own_panel *panel, const struct plot *plot, size_t curve_i, size_t i, bool line)
+static size_t count_above(const struct own_panel *panel, size_t curve_i, size_t i, bool line)
 {
 	const struct panel_curve *own = &panel->curves[curve_i];
 	size_t n = 0, style = own->style;
@@ -274,10 +275,10 @@ static size_t count_above(const struct own_panel *panel, const struct plot *plot
 	for (const struct panel_curve *other = own + 1; other < panel->curves + panel->n_curves && n < NESTED_MAX;
 		 other++) {
 		bool covers = line && other->style != style && other->dash == 0 &&
-			are_near(&panel->axes, plot, &own->spots[i], &other->spots[i], 1) &&
-			are_near(&panel->axes, plot, &own->spots[i - 1], &other->spots[i - 1], 1);
+			are_near(&panel->axes, &own->spots[i], &other->spots[i], 1) &&
+			are_near(&panel->axes, &own->spots[i - 1], &other->spots[i - 1], 1);
 		for (size_t k = 0; !line && !covers && k < panel->layout.axes[AXIS_X].n; k++) {
-			covers = are_near(&of_markers, plot, &own->spots[i], &other->spots[k], MARKER_PT / 2);
+			covers = are_near(&of_markers, &own->spots[i], &other->spots[k], MARKER_PT / 2);
 		}
 		if (covers) {
 			style = other->style;
@@ -285,6 +286,19 @@ static size_t count_above(const struct own_panel *panel, const struct plot *plot
 		}
 	}
 	return n;
+}
+
+bool panel_nest_markers(struct own_panel *panel)
+{
+	bool nests = false;
+	for (size_t c = 0; c < panel->n_curves && !panel->x_is_named; c++) {
+		for (size_t i = 0; i < panel->layout.axes[AXIS_X].n; i++) {
+			struct spot *spot = &panel->curves[c].spots[i];
+			spot->n_above = count_above(panel, c, i, false);
+			nests |= spot->n_above > 0;
+		}
+	}
+	return nests;
 }
 
 /* An empty row interrupts the line. A line that lies under others is wider there. */
@@ -303,7 +317,7 @@ static void write_curve(const struct own_panel *panel, size_t curve_i, struct pl
 		const struct spot *spot = &curve->spots[i];
 		const double x = drawn_x(panel, plot, curve_i, i);
 		if (is_joined(panel, curve->spots, i)) {
-			const size_t n = count_above(panel, plot, curve_i, i, true);
+			const size_t n = count_above(panel, curve_i, i, true);
 			if (n > 0) {
 				fprintf(plot->script,
 					"set arrow from %.10g, %.10g to %.10g, %.10g nohead back lw %g lc rgb colour(%zu)\n",
@@ -312,11 +326,10 @@ static void write_curve(const struct own_panel *panel, size_t curve_i, struct pl
 		} else if (i > 0) {
 			fputc('\n', plot->data);
 		}
-		const size_t n_markers = panel->x_is_named ? 0 : count_above(panel, plot, curve_i, i, false);
 		const double growth = panel->x_is_kpi ? .7 : .35; /* a line also shows its curve */
 		fprintf(plot->data, "%.10g", spot->x.mean);
 		interval_write(&spot->y, plot->data);
-		fprintf(plot->data, " %.10g %.10g %.10g %g", spot->x.low, spot->x.high, x, .6 + growth * (double)n_markers);
+		fprintf(plot->data, " %.10g %.10g %.10g %g", spot->x.low, spot->x.high, x, .6 + growth * (double)spot->n_above);
 		troubles_write(&spot->troubles, plot->data);
 		if ((spot->y.n > 0 && !layout_shows_troubles(&panel->layout)) || spot->troubles.worst == WORST_UNBOUNDED) {
 			troubles_mark(&spot->troubles, x, spot->y.mean, curve->style, plot, &panel->axes);

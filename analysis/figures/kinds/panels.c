@@ -589,7 +589,12 @@ static enum figure_outcome draw_page(struct panels *panels, const struct figure_
 		titles[i] = panels->list[i].title;
 	}
 	panels_choose_looks(panels);
+	bool nests = false;
+	for (size_t i = 0; i < n; i++) {
+		nests |= panel_nest_markers(&panels->list[i]);
+	}
 	panels_caption(panels, job, caption, sizeof(caption));
+	text_append(caption, sizeof(caption), "%s", nests ? " " NESTED_MARKERS : "");
 	struct page page = {.title = study_setting(job->frame, "title"),
 		.caption = caption,
 		.wide = n > 1,
@@ -631,7 +636,8 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	const bool is_default = n == 0, chooses_scale = is_default && (request->logarithmic & FIGURE_LINEAR) == 0;
 	const char *none = "the scenario has no `panels`";
 	struct search_keys search;
-	const bool is_plain = job->frame->n_factors > 0 && request->by == NULL && request->x == NULL;
+	const bool is_plain = (job->frame->n_factors > 0 || request->name != NULL) && request->by == NULL &&
+		request->x == NULL;
 	if (n == 0 && request->n_kpis > 0 && (request->kind != NULL || is_plain) && !frame_is_scattered(job->frame) &&
 		!frame_searches(job->frame, &search)) {
 		n = default_panels(job->frame, request, panels);

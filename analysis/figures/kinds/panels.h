@@ -10,7 +10,7 @@
 #include "figures/layout/fault_bounds.h"
 #include "runs/study_keys.h"
 
-#define PLAIN_PANELS 4 /* of a default figure; only special KPIs get further ones */
+#define PLAIN_PANELS 4 /* of a default figure; only the leading KPIs get further ones */
 #define MARKS_MAX 6
 #define CURVES_MAX ((size_t)LEGEND_MAX * MARKS_MAX) /* of a panel */
 #define MEANINGS_MAX (CURVES_MAX * STUDY_PANELS_MAX * 3)
@@ -19,6 +19,7 @@ struct spot {
 	struct interval x, y; /* y.n = 0: there is none */
 	struct troubles troubles;
 	bool skips_count; /* no line leads to it (skips_a_count) */
+	size_t n_above;   /* the markers that lie on this one, which is enlarged for each */
 };
 
 struct panel_curve {
@@ -85,6 +86,8 @@ size_t key_fitness(const struct frame *frame, const struct factor *factor);
 size_t split_panels(const struct frame *frame, uint64_t placed, size_t n, unsigned kept, struct panels *panels);
 /* Chooses the colour, dash and marker of each curve. */
 void panels_choose_looks(struct panels *panels);
+/* Sets `n_above` of the spots, after panels_choose_looks. Returns true if some marker is enlarged. */
+bool panel_nest_markers(struct own_panel *panel);
 /* Makes room for a legend above each panel. If the legends are long or equal, all panels share one legend. */
 void panels_fit_legends(const struct panels *panels, struct plot *measured, struct page *page);
 /* Draws the legend of the i-th panel, after plot_panel. The first panel draws a shared one. */

@@ -9,7 +9,8 @@
 #include <math.h>
 #include <stdlib.h>
 
-static enum power_law fit_curve(struct curves *curves, struct curve *curve)
+/* Points with unsafe or unfinished runs measure a failure and no growth, so the fit leaves them out and counts them. */
+static enum power_law fit_curve(struct curves *curves, struct curve *curve, size_t *n_troubled)
 {
 	size_t n_places = curves->layout.axes[AXIS_X].n, n = 0;
 	double *x = memory_zeroed(2 * n_places, sizeof(*x)), *y = x + n_places;
@@ -21,7 +22,12 @@ static enum power_law fit_curve(struct curves *curves, struct curve *curve)
 		const struct interval mean = curve->points[i].y;
 		if (mean.n > 0 && mean.mean > 0 && number > 0) {
 			const size_t place[AXIS_N] = {[AXIS_X] = i, [AXIS_COLOUR] = curve->colour, [AXIS_PANEL] = curve->panel};
-			points[n] = (struct power_point){number, layout_cell(curve->kpi->layout, pivot, place)};
+			const struct pivot_cell *cell = layout_cell(curve->kpi->layout, pivot, place);
+			if (cell_is_troubled(cell)) {
+				++*n_troubled;
+				continue;
+			}
+			points[n] = (struct power_point){number, cell};
 			x[n] = number;
 			y[n++] = mean.mean;
 		}
@@ -85,9 +91,14 @@ static enum figure_outcome draw_curves(struct curves *curves, struct results_err
 	curves_fill(curves, NULL);
 	curves_measure(curves);
 	enum power_law law = POWER_LAW_FITS;
+	size_t n_troubled = 0, n_fitted = 0;
 	for (size_t c = 0; c < curves->n_curves; c++) {
-		const enum power_law own = fit_curve(curves, &curves->all[c]);
+		const enum power_law own = fit_curve(curves, &curves->all[c], &n_troubled);
 		law = own > law ? own : law;
+		n_fitted += curves->all[c].fit.slope.n > 0;
+	}
+	if (n_troubled > 0 && n_fitted == 0) {
+		return job_refuse(error, "a power law needs three points without unsafe or unfinished runs");
 	}
 	const double low = curves->all->points[0].x, high = curves->all->points[curves->all->n - 1].x;
 	if (low <= 0 || !isfinite(curves->reach[0].positive)) {
@@ -96,6 +107,9 @@ static enum figure_outcome draw_curves(struct curves *curves, struct results_err
 	}
 	curves_caption(curves, "Curves are means over", NULL);
 	say_exponents(curves, law);
+	if (n_troubled > 0) {
+		curves_caption_add(curves, " The fits omit points with unsafe or unfinished runs.");
+	}
 	struct curves_drawing drawing = {.title = curves->kpis[0]->quantity.name,
 		.style = "points",
 		.cut = true,

@@ -33,6 +33,22 @@ static size_t count_above(const struct curves *curves, const struct curve *curve
 	return n;
 }
 
+bool curves_nest_markers(const struct curves *curves, const struct curves_drawing *drawing)
+{
+	const size_t n_rows = drawing->n_rows > 0 ? drawing->n_rows : 1;
+	for (size_t c = 0; c < n_rows * curves->n_curves && drawing->instead == NULL; c++) {
+		struct panel panel = drawing->panels[c / curves->n_curves];
+		panel.x_min = drawing->panels[0].x_min;
+		panel.x_max = drawing->panels[0].x_max;
+		for (size_t i = 0; i < curves->all[c].n; i++) {
+			if (curves->all[c].points[i].y.n > 0 && count_above(curves, &curves->all[c], i, &panel) > 0) {
+				return true;
+			}
+		}
+	}
+	return false;
+}
+
 /* Writes a curve's block, in which an empty row interrupts the line. Is there a band? */
 static bool write_points(const struct curves *curves, const struct curve *curve, const struct panel *panel, FILE *out)
 {

@@ -611,6 +611,7 @@ enum figure_outcome curves_draw(
 		text_append(curve->note, sizeof(curve->note), "%s", curve->every > 0 ? troubles_sign(&curve->troubles) : "");
 	}
 	say_coinciding(curves, drawing, grid ? 1 : drawing->n_rows);
+	curves_caption_add(curves, "%s", curves_nest_markers(curves, drawing) ? " " NESTED_MARKERS : "");
 	layout_describe_runs(&curves->layout, curves->samples == NULL && curves->spread != SPREAD_RUNS, curves->caption,
 		sizeof(curves->caption));
 	size_t n_rows = grid ? 1 : drawing->n_rows;

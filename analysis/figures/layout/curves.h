@@ -178,4 +178,7 @@ typedef enum figure_outcome curves_figure(struct figure_job *job, bool adds_kpis
 /* Draws a figure with its added KPIs, or without them if their curves do not fit. */
 enum figure_outcome draw_with_added_kpis(struct figure_job *job, curves_figure *draw, struct results_error *error);
 
+/* Is some marker enlarged, so that it shows under those of other curves? */
+bool curves_nest_markers(const struct curves *curves, const struct curves_drawing *drawing);
+
 #endif

@@ -65,6 +65,22 @@ TEST_WITH(test_the_exponent, folder_setup, folder_teardown)
 	expect_figures(FIGURES(in_folder(state, "z.h5"), figures, .kind = "scaling"), 2, "--where");
 }
 
+TEST_WITH(test_a_power_law_omits_failed_points, folder_setup, folder_teardown)
+{
+	const char *path = in_folder(state, "r.h5"), *figures = in_folder(state, "figures");
+	const struct column kpi = {"messages_per_instance", COLUMN_REAL, "", "", "messages", SORT_VALUE};
+	/* The first three points are the cubes of 2, 4 and 8. */
+	const double rows[] = {2, 8, 4, 64, 8, 512, 16, 5, 32, 5};
+	unsafe_from = 3;
+	write_runs(path, "validators", &kpi, 1, rows, 5);
+	unsafe_from = 2;
+	write_runs(in_folder(state, "few.h5"), "validators", &kpi, 1, rows, 5);
+	unsafe_from = SIZE_MAX;
+	expect_figures(FIGURES(path, figures, .kind = "scaling"), 0);
+	expect_text(file_text(figures, "scaling.gp"), "3.00");
+	expect_figures(FIGURES(in_folder(state, "few.h5"), figures, .kind = "scaling"), 2, "three points");
+}
+
 TEST_WITH(test_the_knee, folder_setup, folder_teardown)
 {
 	const char *path = in_folder(state, "r.h5"), *figures = in_folder(state, "figures");
