@@ -76,7 +76,7 @@ TEST(a_story_tells_only_the_first_further_request_of_those_that_do_not_lag)
 
 TEST(catching_up_with_the_next_request_is_correct)
 {
-	expect(RUN "--strict --set protocol.resends=on --set protocol.promises=on", 0, "completed        5");
+	expect(RUN "--strict --set protocol.resends=on --set protocol.promises=on --kpi decided", 0, "completed        5");
 }
 
 TEST(a_validator_without_a_connection_is_not_judged)

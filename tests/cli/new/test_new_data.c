@@ -42,7 +42,8 @@ TEST(rows_of_classes_have_a_truth_in_another_file)
 	table("right.csv", "photo,kind", 10, "i, (i < 8 ? i % 2 : 1 - i % 2)");
 	expect("$SYNOD new votes --data votes.csv --item photo --truth-file right.csv", 0,
 		"10 items with 40 reports of 4 sources");
-	expect("$SYNOD run votes.yaml --set replications=1 | tr -s ' '", 0, "majority none 80 20 ");
+	expect("$SYNOD run votes.yaml --set replications=1 --kpi accuracy,corruption_rate | tr -s ' '", 0,
+		"majority none 80 20 ");
 	expect("cat votes.yaml", 0, "aggregator: [majority, weighted-majority]");
 }
 
