@@ -10,6 +10,7 @@ struct windows {
 	sim_time first_ns;   /* of a run that lasts no longer than grows_ns */
 	sim_time grows_ns;   /* SIM_NEVER: the windows never grow */
 	sim_time planned_ns; /* the round length of which the planned run has about 50 */
+	int64_t n_grown_max; /* the most windows that a run has once they have grown */
 };
 
 /* `has_series`: the run records the table `series`. */

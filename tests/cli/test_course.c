@@ -72,6 +72,15 @@ TEST(only_a_small_study_records_unasked)
 	}
 }
 
+/* Three requests take about 0.1 s, but without a quorum this run waits for 20 s. */
+TEST(a_stalled_run_has_a_small_series)
+{
+	write_file("t.yaml", TINY "liveness_bound: 20 s\nnetwork: {loss: 1}\n");
+	expect(RUN
+		"--force -o t.h5; n=$($SYNOD show t.h5 --table series --csv | sed 1d | wc -l); test $n -ge 100 -a $n -le 1000",
+		0, NULL);
+}
+
 TEST(recording_changes_no_number)
 {
 	write_file("t.yaml", CRASH);
