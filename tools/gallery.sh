@@ -57,8 +57,8 @@ draw pareto questions/02-saturation gallery/pareto --set='zip={}' --set='claims=
 draw latency-cdf compare-protocols gallery/latency-cdf
 draw path crash gallery/path --set='record=[path]'
 draw series crash crash-series
-draw errors crash gallery/errors --set='faults=[]' --set='workload=dimweight' \
-	--set='attacks=[{kind: targeted, count: 5, from: 5 s}]'
+draw errors crash gallery/errors --set='faults=[]' \
+	--set='attacks=[{kind: targeted, count: 5, from: 10 s, until: 20 s}]'
 draw availability crash gallery/availability --set='network.latency=20 ms'
 draw survival crash gallery/survival
 draw accuracy compare-protocols accuracy
