@@ -17,6 +17,7 @@ struct waiting {
 	double longest, last_event;
 	size_t n_never;
 	bool has_medians;
+	bool is_in_data_time;  /* and this differs from the simulated time */
 	struct curves *curves; /* a sample is a run: x is its time, and values[0] = 1 if it still awaited an event */
 };
 
@@ -186,6 +187,9 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
 			event.start = "a scored attack";
 		}
 	}
+	if (waiting->is_in_data_time) {
+		curves_caption_add(curves, " Times are those of the data, which the runs replay at another speed.");
+	}
 	if (waiting->n_never > 0) {
 		curves_caption_add(curves, " %zu run%s %s %s censored at %s end.", waiting->n_never,
 			waiting->n_never == 1 ? " still without" : "s still without", words->name,
@@ -210,6 +214,14 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
 	return curves_draw(curves, &drawing, NULL, error);
 }
 
+/* The factor from a run's simulated times to those that are drawn. A table of data can be replayed faster than it was recorded,
+ * and its readers want to know how long a bad source went unnoticed in their data. */
+static double speed_of(const struct waiting *waiting, size_t row)
+{
+	const double speed = strtod(frame_setting(waiting->curves->job->frame, row, "workload.speed"), NULL);
+	return strcmp(waiting->kpi, "detection_s") == 0 && speed > 0 ? speed : 1;
+}
+
 /* Leaves out runs in which the time never began, such as runs without an outage. The axis includes the ends of runs without
  * the event. */
 static void read_times(struct waiting *waiting, const struct shown_kpi *times, const double *ends)
@@ -221,7 +233,9 @@ static void read_times(struct waiting *waiting, const struct shown_kpi *times, c
 	curves->left_out = memory_zeroed(frame->n_rows, sizeof(*curves->left_out));
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		const bool censored = isnan(times->values[row]) || frame_awaits_event(frame, waiting->kpi, row);
-		const double time = censored ? ends[row] : times->values[row];
+		const double speed = speed_of(waiting, row);
+		const double time = speed * (censored ? ends[row] : times->values[row]);
+		waiting->is_in_data_time |= speed != 1;
 		curves->left_out[row] = isnan(time);
 		curves->samples[curves->n] = (struct sample){.row = row, .x = time, .values = {censored}};
 		curves->n += !isnan(time);
