@@ -24,8 +24,7 @@ static const struct param params[] = {
 const struct attack attack_sign_flip = {
 	.plugin = {PLUGIN("sign-flip", params, struct attack_sign_flip),
 		.summary = "sends its prediction with the opposite sign",
-		.facts = "takes slices, depends on the order of classes, only reverses gradients by default",
-		.finish = attack_finish},
+		.facts = "takes slices, depends on the order of classes", .finish = attack_finish},
 	.knows =
 		"its own prediction, but not those of others. The attack is applied on top of any attacks listed before it",
 	.is_candidate = true,

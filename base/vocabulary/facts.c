@@ -125,8 +125,6 @@ const struct fact_trait fact_traits[] = {
 		"A workload's parameter is the minibatch size, and is stored with an estimate of the computation that "
 		"each round needs."},
 	{"fits without a penalty", "A predictor has no regularisation, so it needs more training samples than features."},
-	{"compresses gradients",
-		"Nodes upload their gradients in a compressed form, so tables show the size of the uploads."},
 	{"replaces models by a formula", "With `volumetric`, some predictions do not depend on the model's output."},
 	{"trains a shared model",
 		"A scorer's parameter sets the amount of training for a read-only model. Runs with equal seeds and "
@@ -164,7 +162,6 @@ const struct fact_trait fact_traits[] = {
 	{"delays messages", "A fault can delay messages for arbitrarily long."},
 	{"only slows links", "A fault delays messages, and loses none."},
 	{"loses messages", "A fault can keep messages from a validator for as long as it lasts."},
-	{"may spare clients", "A fault affects the messages of clients only if its key `among` says so."},
 	{"loses messages at random", "A fault drops messages at random when they arrive, so it cannot delay them instead."},
 	{"replaces links", "A fault changes which validators the topology links."},
 	{"repeats messages", "A fault delivers a message more than once."},
@@ -230,10 +227,6 @@ const struct fact_trait fact_traits[] = {
 	{"removes nothing",
 		"An aggregator that is meant to discard outliers discards none with these settings, and so takes the mean."},
 	{"lengthens gradients by default", "In training, the default settings of an attack only raise the learning rate."},
-	{"barely moves rows by default",
-		"In training, the default settings of an attack barely change the training samples."},
-	{"only reverses gradients by default",
-		"In training, the default settings of an attack keep the gradients' lengths."},
 	{"takes an offset as its strength", "An attack's parameter replaces the default strength if a scenario sets it."},
 	{"follows the gradient", "An attack uses the gradient of its predictor."},
 	{"is a step function", "A predictor's gradient is nearly always zero."},

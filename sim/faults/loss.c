@@ -75,7 +75,7 @@ static void corrupt_schedule(struct world *world, const void *settings, uint32_t
 const struct fault fault_loss = {
 	.plugin = {PLUGIN("loss", loss_params, struct fault_loss),
 		.summary = "messages are lost at random, independently for each receiver", .finish = fault_finish_window,
-		.facts = "loses messages, loses messages at random, may spare clients, works in meshes, allows replays"},
+		.facts = "loses messages, loses messages at random, works in meshes, allows replays"},
 	.schedule = loss_schedule,
 	.idle_reason = "no message was randomly selected to be lost",
 };
@@ -84,8 +84,7 @@ const struct fault fault_corrupt = {
 	.plugin = {PLUGIN("corrupt", corrupt_params, struct fault_loss),
 		.summary = "messages are corrupted at random. Receivers spend the usual CPU time on them, and then discard "
 				   "them",
-		.finish = fault_finish_window,
-		.facts = "loses messages, loses messages at random, may spare clients, allows replays"},
+		.finish = fault_finish_window, .facts = "loses messages, loses messages at random, allows replays"},
 	.schedule = corrupt_schedule,
 	.idle_reason = "no message was randomly selected to be corrupted",
 };
