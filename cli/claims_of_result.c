@@ -48,7 +48,7 @@ static int print_claims(
 	} else if (claims.n == 0) {
 		puts("The scenario has no `claims`. `synod show FILE.h5 --claims-from FILE.yaml` checks others.");
 	} else {
-		claims_print(&claims, stdout);
+		claims_print(&claims, request->is_asked, stdout);
 	}
 	const int status = request->required ? status_of_claims(claims_hold(&claims)) : EXIT_DONE;
 	claims_finish(&claims);

@@ -30,11 +30,16 @@ TEST(the_worst_setting_of_an_equal_ratio_has_the_largest_one)
 
 TEST(all_commands_agree)
 {
-	expect("$SYNOD run s.yaml -q -o s.h5 --require-claims >out && grep -A4 '^claims' out >told && cat told", 0,
+	expect("$SYNOD run s.yaml -q -o s.h5 --require-claims >out && grep -A2 '^claims' out >told && cat told", 0,
 		"claims:\nsupported: Raft, \"of course\"\n");
 	expect(
-		"for c in show 'show --claims' 'show --summary' 'verify -q --require-claims'; do $SYNOD $c s.h5 | grep -A4 '^claims' | cmp - told || exit 1; done",
+		"for c in show 'show --summary' 'verify -q --require-claims'; do $SYNOD $c s.h5 | grep -A2 '^claims' | cmp - told || exit 1; done",
 		0, NULL);
+	/* A supported claim takes one line, unless its evidence is asked for. */
+	expect("grep -c '^    ' told", 1, "0\n");
+	expect("$SYNOD show s.h5 --claims | grep -A4 '^claims' >long && grep -c '^    ' long", 0, "2\n");
+	expect("$SYNOD show s.h5 --summary --long | grep -A4 '^claims' | cmp - long", 0, NULL);
+	expect("$SYNOD show s.h5 --claims-from other.yaml | grep -c '^    '", 0, "2\n");
 	expect("$SYNOD report s.h5 -o s.html && grep supported s.html", 0, ">supported</b> Raft, &quot;of course&quot;");
 	expect("$SYNOD run s.yaml -q --json | tail -1", 0, "\"result\": \"supported\"");
 	expect("$SYNOD show s.h5 --claims-from other.yaml --require-claims", 1,
