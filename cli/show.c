@@ -3,6 +3,8 @@
 #include "show_plugin_terms.h"
 #include "modules/needed_modules.h"
 
+#include "analysis/pivot.h"
+#include "analysis/setup.h"
 #include "base/for_python.h"
 #include "base/notice.h"
 #include "base/text_wrap.h"
@@ -40,7 +42,7 @@ static const struct option_spec options[] = {
 	{"--latex", NULL, NULL, "print the summary as a LaTeX table with a caption; notes go to standard error"},
 	{"--names", NULL, "FILE",
 		"with --latex: a file of display names for swept keys, their values and KPIs, as for `synod plot`"},
-	{"--claims", NULL, NULL, "print only the scenario's claims with their results; also with --json"},
+	{"--claims", NULL, NULL, "print only the scenario's claims with their results and evidence; also with --json"},
 	{"--claims-from", NULL, "FILE.yaml",
 		"test the `claims` in this file instead of those in the scenario; the output says that they were stated after the runs"},
 	{"--require-claims", NULL, NULL, REQUIRE_CLAIMS_HELP},
@@ -48,6 +50,8 @@ static const struct option_spec options[] = {
 		"print the notes of `synod run`, each on one line; with --json, also their codes, KPIs and priorities"},
 	{"--settings", NULL, NULL,
 		"print the value of every key, including defaults, and the properties of the plugins. Each line has a key, its value and the points that have this value, separated by tabs"},
+	{"--setup", NULL, NULL,
+		"print only the statement of what was simulated, as below the table of `synod run`; also with --json"},
 	{0},
 };
 
@@ -73,6 +77,7 @@ enum {
 	OPTION_REQUIRE_CLAIMS,
 	OPTION_NOTES,
 	OPTION_SETTINGS,
+	OPTION_SETUP,
 };
 
 /* Parses the last value of a numeric option, if there is one. */
@@ -214,6 +219,32 @@ static void show_settings(struct results_file *file, const char *path)
 	settings_destroy(stated);
 	notice_note(
 		"these are only the keys that the scenario of %s sets; `synod check` on the file adds the defaults", path);
+}
+
+static int show_setup(struct results_file *file, bool as_json, struct results_error *error)
+{
+	const struct table_schema *schema;
+	snprintf(error->text, sizeof(error->text), "the table of runs is missing or has other columns");
+	const struct block *runs = results_table(file, TABLE_RUNS, &schema, error);
+	if (runs == NULL || !frame_fits(schema)) {
+		return -1;
+	}
+	struct frame *frame = frame_create(schema, runs, results_settings(file));
+	struct setup setup = setup_of(frame, NULL);
+	if (as_json) {
+		struct json json = {stdout, false};
+		json_begin(&json, NULL, '{');
+		setup_json(&setup, &json);
+		json_end(&json, '}');
+		putchar('\n');
+	} else {
+		struct text_wrapping wrapping;
+		setup_print(&setup, text_wrap_begin(&wrapping, stdout));
+		text_wrap_end(&wrapping, 0);
+	}
+	setup_finish(&setup);
+	frame_destroy(frame);
+	return 0;
 }
 
 /* A carriage return ends a line in YAML, but would be escaped like every control character. */
@@ -361,8 +392,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 				 "run of a transaction or history");
 		return EXIT_USAGE;
 	}
-	if (values[OPTION_WHERE].n > 0 && values[OPTION_NOTES].n + values[OPTION_SETTINGS].n > 0) {
-		complain(FOR_CALLER("--notes and --settings describe the whole file: leave out [[--where]]"));
+	if (values[OPTION_WHERE].n > 0 && values[OPTION_NOTES].n + values[OPTION_SETTINGS].n + values[OPTION_SETUP].n > 0) {
+		complain(FOR_CALLER("--notes, --settings and --setup describe the whole file: leave out [[--where]]"));
 		return EXIT_USAGE;
 	}
 	struct results_error error = {0};
@@ -377,6 +408,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 			status = show_summary(arguments[0], file, values, &error);
 		} else if (values[OPTION_NOTES].n > 0) {
 			status = show_notes(arguments[0], values[OPTION_JSON].n > 0, &error);
+		} else if (values[OPTION_SETUP].n > 0) {
+			status = show_setup(file, values[OPTION_JSON].n > 0, &error);
 		} else if (values[OPTION_SETTINGS].n > 0) {
 			show_settings(file, arguments[0]);
 			status = 0;

@@ -12,7 +12,7 @@
 #define BATCH_PARAM(settings, most, where) \
 	{ \
 		PARAM(INT, "batch", settings, batch), RANGE(1, (most)), \
-			.fallback = "400", .unit = "transactions", \
+			.fallback = "400", .unit = "transactions", .means = "batch limit {}", \
 			.help = \
 				"maximum number of transactions in " where \
 				". synod raises the default if the load needs more, and lowers it on slow links if the load needs less" \

@@ -1,6 +1,7 @@
 #include "summary/summary_runs.h"
 
 #include "analysis/limit_table.h"
+#include "analysis/setup.h"
 #include "base/memory.h"
 #include "scenarios/study.h"
 
@@ -83,6 +84,7 @@ void summary_print_json(const struct summary *summary, FILE *out)
 	json_end(&json, ']');
 	free(kinds);
 	free(estimates);
+	setup_json(summary->setup, &json);
 	if (is_search) {
 		limit_table_print(summary->cells->frame, &json, out);
 	}

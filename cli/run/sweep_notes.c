@@ -107,6 +107,7 @@ static bool summarise(const struct scenario_file *file, struct results_file *res
 	struct stopping_rule *until = scenario_point(file, 0)->until.n == 0 ? NULL
 																		: stopping_rule_create(file, &schemas, why);
 	summary_read(summary, schema, rows);
+	summary_keep_setup(summary, results_settings(results));
 	if (until != NULL) {
 		rows = results_stored_runs(results, &schema, &error); /* the sweep has stopped without any estimates */
 		stopping_rule_read(until, schema, rows);

@@ -12,11 +12,11 @@
 #include <stdio.h>
 
 #define FAULT_TIMES(type) \
-	{PARAM(DURATION, "from", type, common.from_ns), .flags = PARAM_BEGINS, .fallback = "0 s", .unit = "s", \
-		.help = "time at which the fault begins"}, \
+	{PARAM(DURATION, "from", type, common.from_ns), .flags = PARAM_IN_LEGEND | PARAM_BEGINS, .fallback = "0 s", \
+		.unit = "s", .means = "[0 s] from the start|from {}", .help = "time at which the fault begins"}, \
 	{ \
 		PARAM(DURATION, "until", type, common.until_ns), \
-			.no_limit = {"off", SIM_NEVER}, .fallback = "off", .unit = "s", \
+			.no_limit = {"off", SIM_NEVER}, .fallback = "off", .unit = "s", .flags = PARAM_IN_LEGEND, \
 			.help = "time at which the fault ends (exclusive). With `off`, it never ends" \
 	}
 
@@ -25,12 +25,14 @@
 	{ \
 		PARAM(DURATION, "lasts", type, common.lasts_ns), \
 			.no_limit = {"off", SIM_NEVER}, .flags = PARAM_EXCLUDE_MIN, RANGE(0, 9e18), .fallback = "off", \
-			.unit = "s", .help = "duration of the fault, as an alternative to giving its end in `until`" \
+			.unit = "s", .means = "for {}", \
+			.help = "duration of the fault, as an alternative to giving its end in `until`" \
 	}
 
 #define FAULT_PROBABILITY(type, what) \
 	{ \
-		PARAM(REAL, "probability", type, probability), .flags = PARAM_REQUIRED, RANGE(0, 1), .help = what \
+		PARAM(REAL, "probability", type, probability), .flags = PARAM_REQUIRED, RANGE(0, 1), \
+													   .means = "probability {%}", .help = what \
 	}
 
 #define FAULT_AMONG(type) \
@@ -49,7 +51,8 @@
 /* The key `nodes` of a fault that stops these validators or cuts them off. */
 #define FAULT_VICTIMS(type, required, what) \
 	{ \
-		PARAM(NODES, "nodes", type, nodes), .flags = required, .facts = "lists victims", .help = what \
+		PARAM(NODES, "nodes", type, nodes), .flags = required, .facts = "lists victims", \
+											.means = "[leader] the leader|validator{s} {}", .help = what \
 	}
 
 /* Is the latency `none`, or not given? */

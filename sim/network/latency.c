@@ -15,7 +15,7 @@ struct constant {
 
 static const struct param constant_params[] = {
 	{PARAM(DURATION, "value", struct constant, value_ns), .flags = PARAM_REQUIRED, .unit = "s",
-		.facts = "is a constant delay", .help = "delay of every message"},
+		.facts = "is a constant delay", .means = "constant delay of {}", .help = "delay of every message"},
 	PARAM_END,
 };
 

@@ -7,13 +7,15 @@
 
 static const struct param regions_params[] = {
 	{PARAM(MATRIX, "matrix", struct latency_regions, matrix), .fallback = "aws", .builtin = regions_builtin,
-		.unit = "ms", .columns = "delay (ms, round trip)",
+		.unit = "ms", .columns = "delay (ms, round trip)", .flags = PARAM_IN_LEGEND,
+		.means = "[aws] measured on AWS|matrix {}",
 		.help = "matrix of the round-trip times between regions. Give a CSV file with times in ms, or one of these "
 				"built-in matrices, listed with their regions: aws (use1, usw2, euw1, euc1, apne1, apse1, apse2, "
 				"sae1), aws-bftsmart (usw2, euw1, sae1, apse2), azure (east-us, west-us, north-central-us, "
 				"sweden-central, germany-west-central, uk-south, france-central, australia-east, japan-east), "
 				"internet (na, eu, sa, ap, jp, au)"},
 	{PARAM(NAMES, "place", struct latency_regions, place), .facts = "places validators in regions",
+		.flags = PARAM_IN_LEGEND, .means = "validators placed in turn in {}",
 		.help = "list with the region of each validator. Use the names in the matrix, or full names such as "
 				"us-east-1. If there are more validators than entries, the list is repeated. By default, validators "
 				"are spread over all regions of the matrix"},

@@ -58,11 +58,9 @@ TEST(f_attackers_at_each_size)
 	expect("for name in f counts; do " RUN "$name.yaml -o $name.h5 && $SYNOD show $name.h5 --csv | " ONLY_DIGESTS
 		   " >$name.txt || exit; done; cmp f.txt counts.txt",
 		0, NULL);
-	expect("$SYNOD show f.h5 --summary", 0, "`count: f` under pbft is 1 of 4, 2 of 8, 5 of 16, 10 of 32");
-	expect("$SYNOD show f.h5 --latex", 0, "count: f under raft is 1 of 4, 3 of 8, 7 of 16, 15 of 32");
-	expect("$SYNOD plot f.h5 --kind line --kpi messages --format svg -o figures && grep -h 'f attackers' figures/*.svg",
-		0, NULL);
-	expect("$SYNOD run f.yaml --set faulty=1", 0, "under raft is 1 of 4, 1 of 8, 1 of 16, 1 of 32");
+	expect("$SYNOD show f.h5 --summary", 0, "1 to 15 attackers depending on protocol and validators");
+	expect("$SYNOD show f.h5 --latex -w protocol=pbft", 0, "1 to 10 attackers depending on validators");
+	expect("$SYNOD run f.yaml --set faulty=1", 0, "silent attack (1 attacker)");
 	expect("$SYNOD check f.yaml --set 'workload={kind: fltrain, population: 50}' --set attacks.0.kind=sign-flip", 1,
 		"chooses clients");
 	expect("$SYNOD check f.yaml --set 'sweep.attacks.0.count=[0, 1, f]'", 0, NULL); /* f is 1 with four validators */

@@ -138,7 +138,7 @@ TEST(a_deadline_that_cuts_off_sealed_reports_is_named)
 
 TEST(a_default_deadline_that_discards_honest_reports_is_named)
 {
-	static const char note[] = "`workload.deadline` is";
+	static const char note[] = "the default `workload.deadline`";
 	write_file("s.yaml", "validators: 7\nprotocol: raft\nstop: {items: 50}\nworkload: {kind: dimweight, quorum: n}\n");
 	expect_note("", note, false);
 	expect_note("--set network.loss=0.3", note, true);
@@ -330,9 +330,8 @@ TEST(faulty_follows_the_attackers)
 		"validators: 9\nprotocol: raft\nstop: {items: 5}\nworkload: {kind: vector, noise: 0, quorum: n}\naggregator: {kind: trimmed-mean}\n"
 		"attacks: [{kind: targeted, count: 4, offset: 10}]\n");
 	expect_mean("mae", "", 2 * 10 / 5., 1e-9);
-	expect_note("", "faulty: attackers", true);
-	expect_note("--set attacks.0.count=5", "more attackers than this", true);
-	expect_note("--set attacks.0.count=2", "faulty: attackers", false);
+	expect_note("", "assumes f = 2", true);
+	expect_note("--set aggregator.faulty=attackers", "assumes f = 4", true);
 	expect_mean("mae", "--set aggregator.faulty=attackers", 0, 1e-9);
 	expect(
 		"$SYNOD check s.yaml --set aggregator.faulty=attackers --set 'attacks=[{kind: random, nodes: [0, 1, 2]}, {kind: random, nodes: [2, 3, 4]}]'",

@@ -97,19 +97,15 @@ TEST(no_model_predicts_the_unexplained_factor)
 	prints(KPI_OF("corruption_rate", "--set workload.unexplained_sd=0.2") BETWEEN(0.57, 0.66), "1");
 }
 
-TEST(the_legend_names_the_assumptions_of_parcels)
+TEST(the_assumptions_of_parcels_are_stated_and_checked)
 {
 	write_file("t.yaml", PARCELS "workload: dimweight\n");
-	expect("$SYNOD run t.yaml --set workload.volumetric=on --long 2>&1 | grep volumetric", 1, NULL);
-	expect("$SYNOD run t.yaml --long", 0, "`workload.volumetric`");
-	expect(
-		"$SYNOD run t.yaml --set 'attacks=[{kind: label-flip, count: 1}]' --set aggregator=inverse-variance --long | "
-		"tr '\\n' ' ' | grep 'attacks.0.confidence.*`workload.volumetric`'",
-		0, NULL);
+	expect("$SYNOD run t.yaml", 0, "often set by volume alone");
+	expect("$SYNOD run t.yaml --set workload.volumetric=off", 0, "actual weight");
 	expect(
 		"(echo length,width,height,weight; seq 40 | awk '{ print $1 + 9 \",\" $1 % 7 + 9 \",\" $1 % 5 + 9 \",\" $1 % 3 + 1 }') >p.csv; "
 		"$SYNOD run t.yaml --set workload.data=p.csv --long",
-		0, "`workload.density_sd`");
+		0, "p.csv");
 	expect("$SYNOD check t.yaml --set workload.data=p.csv --set workload.unexplained_sd=0.1", 1,
 		"would change the true weights");
 }

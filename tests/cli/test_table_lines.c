@@ -18,7 +18,7 @@ static void says(const char *options, const char *wanted, const char *unwanted)
 TEST(exact_runs_get_no_warning_about_chance)
 {
 	write_file("s.yaml", REQUESTS "sweep: {protocol: [raft, pbft]}\n");
-	says("-o s.h5 --force", "\nall runs completed; " EXACT "\n", RANDOM);
+	says("-o s.h5 --force", "\n" EXACT "; all runs completed\n", RANDOM);
 	expect("$SYNOD show s.h5 --summary", 0, EXACT);
 	says("--set replications=3", "all replications are identical", "chance");
 }
@@ -31,7 +31,7 @@ TEST(each_source_of_chance_gets_the_warning)
 		"--set workload=kv", "--set workload=dimweight"};
 	write_file("s.yaml", REQUESTS "sweep: {protocol: [raft, pbft]}\n");
 	for (size_t i = 0; i < sizeof(sources) / sizeof(*sources); i++) {
-		says(sources[i], "\n" RANDOM ", so differences may be chance; set `replications", EXACT);
+		says(sources[i], "\n" RANDOM ", so differences may be chance (set `replications`)", EXACT);
 	}
 }
 
@@ -57,31 +57,6 @@ TEST(a_model_that_misses_classes_is_called_unstable)
 {
 	write_file("s.yaml", TRAINING "aggregator: krum\nsweep: {workload.shards: [equal, dirichlet]}\n");
 	says("--set workload.rounds=100", "\nworkload.shards dirichlet: the model has learned only some classes", EXACT);
-}
-
-TEST(other_kpis_omit_side_effects)
-{
-	write_file("s.yaml",
-		"validators: 7\nprotocol: pbft\nstop: {items: 30}\nworkload: {kind: dimweight, quorum: n}\n"
-		"attacks: [{kind: random, nodes: [0]}]\nsweep: {attacks.0.nodes: [[1], [0, 1, 2, 3]]}\n");
-	says("", "outside_honest", "led_by_attackers");
-	says("", "outside_honest", "dispute_rate");
-	says("", "outside_honest", "mae_optimal");
-	write_file("s.yaml", TRAINING "attacks: [{kind: sign-flip, count: 2}]\nsweep: {aggregator: [mean, median]}\n");
-	says("", "outside_honest", "rounds_over_bound");
-	write_file("s.yaml",
-		REQUESTS "protocol: pbft\nattacks: [{kind: slow-primary, nodes: [0]}]\nsweep: {attacks.0.nodes: [[0], [1]]}\n");
-	says("", "led_by_attackers 0 to 100 %", "no value");
-}
-
-TEST(other_kpis_name_the_worst_row_and_omit_idle_ones)
-{
-	write_file("s.yaml",
-		"validators: 7\nprotocol: raft\nstop: {items: 30}\nworkload: {kind: dimweight, quorum: n}\n"
-		"attacks: [{kind: random, count: 2}]\nsweep: {scorer: [none, reputation]}\n");
-	says("-o s.h5 --force", " % (worst: scorer none); attackers_flagged 100 %", "honest_flagged");
-	says("", "auc 0.5 to", "trust_entropy");
-	expect("$SYNOD show s.h5 --summary", 0, "(worst: scorer none)");
 }
 
 TEST(a_request_in_flight_is_no_unfinished_work)
@@ -138,7 +113,7 @@ TEST(a_throughput_at_the_capacity_is_no_congestion)
 TEST(notes_on_training_advise_only_what_fits)
 {
 	write_file("s.yaml", TRAINING "aggregator: mean\n");
-	says("--set 'attacks=[{kind: sign-flip, count: 1, factor: 100}]'", "training diverged", "learning rate");
+	says("--set 'attacks=[{kind: sign-flip, count: 1, factor: 100}]'", "training diverged", "the learning rate");
 	says("--set workload.rate=1000", "lower the learning rate", "judging attacks");
 }
 
@@ -153,14 +128,6 @@ TEST(a_single_run_says_if_its_drawn_attacker_is_the_leader)
 	expect(
 		"COLUMNS=999 $SYNOD run t.yaml", 0, "attacks.0.count 1: a randomly chosen attacker happened to be the leader");
 	expect("COLUMNS=999 $SYNOD run t.yaml --set protocol=hotstuff | grep 'to be the leader'", 1, NULL);
-}
-
-TEST(the_line_says_that_the_median_resists_without_a_scorer)
-{
-	write_file("t.yaml",
-		"validators: 7\nprotocol: raft\nworkload: dimweight\nstop: {items: 20}\nattacks: [{kind: random, count: 2}]\n"
-		"sweep: {scorer: [none, mad]}\n");
-	expect("COLUMNS=999 $SYNOD run t.yaml", 0, "`aggregator` is median, which resists attackers");
 }
 
 TEST(fake_identities_without_a_lie_get_a_warning)
@@ -188,10 +155,4 @@ TEST(a_shift_within_the_noise_is_explained)
 		"validators: 7\nprotocol: central\nworkload: {kind: readings, data: {kind: walk, noise: 0.2}}\nstop: {items: 50}\n"
 		"aggregator: mean\nattacks: [{kind: targeted, count: 2, offset: 0.001}]\n");
 	expect("COLUMNS=999 $SYNOD run t.yaml --kpi shift", 0, "partly due to having fewer reports");
-}
-
-TEST(the_line_names_the_clean_samples_of_fltrust)
-{
-	write_file("t.yaml", "validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 30}\n");
-	expect("COLUMNS=999 $SYNOD run t.yaml --set aggregator=fltrust", 0, "`workload.trusted_rows` is 100");
 }

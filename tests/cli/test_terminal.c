@@ -39,11 +39,11 @@ TEST(a_long_table_is_shortened_only_on_a_terminal)
 		"sweep: {workload.size: [100 B, 200 B, 300 B, 400 B, 500 B, 600 B, 700 B, 800 B, 900 B], "
 		"validators: [3, 4, 5, 6, 7, 8, 9]}\n");
 	expect(ON_SCREEN("run s.yaml -q -o s.h5") "cat screen", 0,
-		"the first 60 of 63 points\nall runs completed; no row depends on chance\n");
+		"no row depends on chance; all runs completed\nthese are the first 60 of 63 points\n");
 	expect("grep -c '^[1-9]00 B ' screen", 0, "60\n");
 	expect(ON_SCREEN("show s.h5 --summary") "cat screen", 0, "the first 60 of 63 points");
 	expect(ON_SCREEN("show s.h5 --summary --long") "grep '^900 B  *9 ' screen", 0, NULL);
-	expect("grep -A2 '^defaults that may affect the results:' screen", 0, "protocol.window");
+	expect("grep '^system ' screen", 0, "raft");
 	expect("$SYNOD show s.h5 --summary >all && ! grep 'the first' all && grep '^900 B  *9 ' all", 0, NULL);
 	expect(ON_SCREEN("run s.yaml -q --set 'sweep={validators: [3, 4]}'") "! grep 'the first' screen", 0, NULL);
 }

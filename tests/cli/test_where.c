@@ -101,7 +101,7 @@ TEST(the_summary_has_only_the_notes_and_violations_of_the_chosen_points)
 	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, NULL);
 	expect(
 		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=pbft -w aggregator=median >said && ! grep 'is unsafe' said && cat said",
-		0, "`protocol.view_timeout` is");
+		0, "the default `protocol.view_timeout`");
 	expect(
 		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=raft >said && ! grep -e view_timeout -e Safe said && cat said",
 		0, "is unsafe");

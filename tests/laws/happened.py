@@ -37,12 +37,18 @@ def draw(rng: random.Random, sort: str) -> dict[str, Any]:
     return scenario | {"faults": [partition | {"until": "2.5 s" if sort == "healed" else "50 s"}]}
 
 
+def without_setup(text: str) -> str:
+    """The statement of the setup gives the settings, whatever happened, and its length depends on them."""
+    return re.sub(r" ?\b(System|Workload|Trouble|Defence): .*?(?<!\.)\.(?=[ }]|$)", "", text)
+
+
 def caption_of(script: str) -> str:
-    return " ".join(re.findall("^set label '(.*)' at screen .* left tc rgb grey_note", script, re.M))
+    return without_setup(" ".join(re.findall("^set label '(.*)' at screen .* left tc rgb grey_note", script, re.M)))
 
 
 def outputs_of(synod: Program, scenario: dict[str, Any], rng: random.Random) -> dict[str, str]:
-    summary = synod.run(scenario, [])
+    synod.run(scenario, [])
+    summary = synod("show", "r.h5", "--summary", "--long")
     kpi = ["--kpi", "messages_per_item", "--by", "protocol"]
     texts = {"claim": summary.partition("Safe.")[2].partition("tested:")[0],
              "stored claim": synod("show", "r.h5", "--claims").partition("tested:")[0],
@@ -55,7 +61,7 @@ def outputs_of(synod: Program, scenario: dict[str, Any], rng: random.Random) -> 
     synod("plot", "r.h5", "-o", "panels.svg")
     scripts = [path for path in sorted(synod.folder.glob("*.gp")) if path.stem != "style"]
     assert len(scripts) > 4, scripts
-    return {name: " ".join(text.replace("~", " ").split()) for name, text in texts.items()} | {
+    return {name: without_setup(" ".join(text.replace("~", " ").split())) for name, text in texts.items()} | {
         path.name: caption_of(path.read_text()) for path in scripts}
 
 

@@ -39,7 +39,7 @@ except ModuleNotFoundError:
     sys.exit(77)
 from across import law_of_across
 from diverged import law_of_diverged
-from happened import law_of_happened
+from happened import law_of_happened, without_setup
 from sweeps import CASES, COUNT, DELAY, SHARES, Program, Sweep, draw_sweep, respell
 
 TROUBLES = ("unsafe", "stalled", "overloaded")
@@ -351,7 +351,7 @@ class Outputs:
             return "", []
         lines = re.findall("^set label '(.*)' at screen .* left tc rgb grey_note", synod.read(f"{kind}.gp"), re.M)
         blocks = [block.split("\n") for block in synod.read(f"{kind}.dat").split("# ")[1:]]
-        caption = " ".join(lines)
+        caption = without_setup(" ".join(lines))
         assert len(caption.replace(" %", "%").split()) <= 100, caption
         assert not re.search(r"\d of \d+ runs|Of \d", caption), caption
         return f"{caption}\n{said}", [(head, [[float(it) for it in row.split()] for row in rows if row])
@@ -490,6 +490,7 @@ def law_of_table(sweep: Sweep, rng: random.Random, folder: Path, number: int) ->
     table, _, rest = text.partition("\n\n")
     assert synod("show", "r.h5", "--summary").startswith(table), "the file has another table"
     assert max(map(len, table.splitlines())) <= width, f"wider than {width}:\n{table}"
+    rest = re.sub(r"^(system|workload|trouble|defence) +", "", rest, flags=re.M)
     assert not re.search(r"\S  +\S|skewed", rest), f"a second table or a needless caveat:\n{text}"
     head, *rows = [re.split("  +", line) for line in table.splitlines() if not line.startswith(" ")]
     keys, runs = ["protocol", COUNT, sweep.other], read_runs(synod, "r.h5")

@@ -36,7 +36,8 @@ def unpack():
 
 def numbers(path, options):
     done = synod("run", str(path), "-q", "-j", "1", "--json", *options)
-    return json.loads(done.stdout) if done.stdout else done.stderr
+    # The setups differ, since the printed scenario has numbers in place of `auto`.
+    return json.loads(done.stdout) | {"setup": None} if done.stdout else done.stderr
 
 
 def main():

@@ -2,8 +2,7 @@
 """The law of timers: if a note blames a timer, then tripling this timer changes the note's KPI.
 
 A case has a fault, an attack on the protocol, losses or a long delay, and leaves all timers at their defaults. A note
-is true if three times its default moves the mean of its KPI by more than 5 %. The cases ask for JSON, whose notes also
-have the shares that a table prints in its line of defaults.
+is true if three times its default moves the mean of its KPI by more than 5 %.
 
 1. At least 19 of 20 notes are true.
 2. There is a note for at least every fourth case, since silence would also meet the first rule.

@@ -2,7 +2,7 @@
 """The law of units: test_units.py [N [FIRST]]
 
 Each aggregator keeps its defaults, alone and after each step of `before`. If another unit of the data changes the
-relative error, scaling a default that the legend names must restore it.
+relative error, scaling a default that the setup names must restore it.
 """
 import json
 import math
@@ -18,23 +18,24 @@ SDS = [f"sd_{source}" for source in "abcdefghijk"]
 OF_EXCHANGES = ("clipped-gossip", "balance")
 
 
-def error_and_legend(rows, factor, aggregator, vector):
+def error_and_named(rows, factor, aggregator, vector):
     scaled = [[*"abcdefghijk", "truth", *SDS], *([factor * value for value in row + [2] * 11] for row in rows)]
     protocol = "exchange" if aggregator["kind"] in OF_EXCHANGES else "central"
     study = Study({"protocol": protocol, "aggregator": aggregator,
                    "workload": {"kind": "readings", "data": "t.csv", "quorum": "n", **(vector or {"sd": SDS})}},
                   {"t.csv": scaled})
-    named = re.findall(r"`aggregator\.(?!faulty)(\w+)` is ([\d.e-]+)", study.call("show", "s.h5", "--summary"))
+    named = re.findall(r"^summary\.values\.aggregator\.(?!faulty)(\w+)\t(\d[\d.e+-]*)\t",
+                       study.call("show", "s.h5", "--settings"), re.MULTILINE)
     return study.table()[0]["mae"] / factor, named
 
 
 def obeys(rng, aggregator, vector):
     truths = [rng.uniform(5, 50) for _ in range(24)]
     rows = [[*(rng.gauss(truth + 9 * (i < 2), 2) for i in range(11)), truth] for truth in truths]
-    error, named = error_and_legend(rows, 1, aggregator, vector)
+    error, named = error_and_named(rows, 1, aggregator, vector)
     for factor in 1 / 1024, 1024:
         restored = {**aggregator, **{key: factor * float(value) for key, value in named}}
-        other = error_and_legend(rows, factor, restored, vector)[0]
+        other = error_and_named(rows, factor, restored, vector)[0]
         if not math.isclose(error, other, rel_tol=1e-4):
             print(f"{restored} has the relative error {other:.6g} instead of {error:.6g} at the factor {factor:.3g}")
             return False

@@ -114,7 +114,7 @@ class Widths(Case):
         sweep = f"zip: {{case: [{', '.join(LABELS)}], validators: {list(range(4, 4 + len(LABELS)))}}}"
         Path("s.yaml").write_text(f"{SCENARIO}sweep:\n  {sweep}", encoding="utf-8")
         said = call("run", "s.yaml", "-o", "s.h5")[1]
-        self.assert_lined_up(said, r"[^\d ] +\d")
+        self.assert_lined_up(said.partition("\n\n")[0], r"[^\d ] +\d+")
         self.assert_lined_up(call("show", "s.h5")[1], r"[^\d ] +\d")
         Path("t.csv").write_text("g,y\n" + "".join(f"{label},{i}.5\n" for label in LABELS for i in range(3)), "utf-8")
         self.assert_lined_up(call("stats", "t.csv", "--kpi=y", "--by=g")[1], r"^\S+ +3\b")

@@ -2,6 +2,7 @@
 #include "analysis/limit_table.h"
 
 #include "analysis/paper_table.h"
+#include "analysis/setup.h"
 #include "base/memory.h"
 #include "base/note_list.h"
 #include "base/text_wrap.h"
@@ -319,7 +320,10 @@ void limit_table_print_paper(const struct frame *frame, const char *title, FILE 
 	struct grid rows = {0};
 	add_limits(&rows, &limits, true);
 	struct text_table table = table_with_units(&rows, strcmp(limits.factor->unit, "1") == 0 ? "" : limits.factor->unit);
-	paper_table_print(&table, caption, caption, notes, out);
+	char whole[sizeof(caption) + SETUP_BYTES] = "";
+	text_append(whole, sizeof(whole), "%s", caption);
+	setup_describe(frame, whole, sizeof(whole));
+	paper_table_print(&table, whole, caption, notes, out);
 	limits_finish(&limits);
 }
 

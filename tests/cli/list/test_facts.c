@@ -114,7 +114,10 @@ TEST(check_prints_the_liars_that_the_rule_assumes)
 		"workload: readings\naggregator: {kind: mean, before: nnm}\nstop: {items: 5}\n");
 	expect("$SYNOD check x.yaml | tee full.yaml", 0, "faulty: auto  # a third of each validator's peers");
 	expect("$SYNOD check x.yaml --json", 0, "\"faulty\": \"auto\"");
-	expect("$SYNOD run x.yaml --json -q >a && $SYNOD run full.yaml --json -q | cmp - a", 0, NULL);
+	/* The setup differs, since full.yaml has numbers in place of `auto`. */
+	expect(
+		"$SYNOD run x.yaml --json -q | grep -v '\"setup\"' >a && grep -q mae a && $SYNOD run full.yaml --json -q | grep -v '\"setup\"' | cmp - a",
+		0, NULL);
 	expect("$SYNOD check x.yaml --set 'sweep={aggregator.faulty: [auto, 3]}'", 0, "2 points");
 	check("workload: readings\naggregator: trimmed-mean\nattacks: [{kind: targeted, count: 1}]", 0,
 		"faulty: auto  # if all sources report: 1");

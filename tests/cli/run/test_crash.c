@@ -53,7 +53,7 @@ TEST(a_run_with_another_default_ends_neither_a_sweep_nor_the_other_trials)
 	write_file("wait.yaml",
 		"validators: 4\nprotocol: pbft\nstop: {items: 5}\nworkload: {kind: dimweight, quorum: n}\n"
 		"faults: [{kind: crash, nodes: [3]}]\n");
-	expect("PLANT_IN_VARIANTS=0=assert $PLANTED run wait.yaml -q", 0, "`workload.deadline` is 2 s");
+	expect("PLANT_IN_VARIANTS=0=assert $PLANTED run wait.yaml -q", 0, "the default `workload.deadline` (2 s)");
 	expect("PLANT_IN_VARIANTS=0=assert $PLANTED effect wait.yaml --defaults -q --strict >said", 1, NULL);
 	expect("cat said", 0, "`workload.deadline` at 500 ms instead of 2 s:\n  run 0 crashed: assertion n_planted > 0");
 	expect("grep -c '^`workload.deadline` at\\|^The study\\|^Not varied' said", 0, "4");

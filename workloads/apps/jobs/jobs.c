@@ -331,7 +331,8 @@ static const struct table tables[] = {
 
 static const struct param params[] = {
 	{PARAM(PLUGIN, "arrivals", struct jobs, common.arrivals), .registry = &arrival_registry,
-		.fallback = "{kind: poisson, rate: 1 /s}", .help = "arrival process of jobs"},
+		.fallback = "{kind: poisson, rate: 1 /s}", .flags = PARAM_IN_LEGEND, .means = "{} arrivals",
+		.help = "arrival process of jobs"},
 	INT("workers", workers, 1, 10000, "10", "number of workers; worker w belongs to validator w mod n"),
 	INT("requesters", requesters, 1, 10000, "5", "number of requesters, which submit jobs in turn"),
 	{PARAM(CHOICE, "market", struct jobs, market), .choices = "assign|claim", .fallback = "assign",
@@ -374,7 +375,7 @@ static const struct param params[] = {
 	REAL("rating_sd", rating_sd, 0, 1000, "5",
 		"standard deviation of validators' errors when they rate a result, on a scale of 0 to 100"),
 	{PARAM(CHOICE, "verify", struct jobs, verify), .choices = "rating|copies|spot-check|challenge",
-		.fallback = "rating",
+		.fallback = "rating", .flags = PARAM_IN_LEGEND, .means = "computing jobs verified by {}",
 		.help = "how results are verified. rating: validators rate each result; copies: several workers do each job, "
 				"and the majority's result is accepted; spot-check: a validator recomputes some results; challenge: "
 				"a result is accepted unless a validator disputes it"},
@@ -401,7 +402,7 @@ static const struct param params[] = {
 	INT("answers", answers, 2, 1e9, "100",
 		"number of possible results of a job; a guess is right with probability 1/answers"),
 	{PARAM(REAL, "plausible", struct jobs, plausible), RANGE(0, 100), .fallback = "50", .when = "verify = rating",
-		.flags = PARAM_IN_LEGEND,
+		.flags = PARAM_IN_LEGEND, .means = "wrong results seem {} % good",
 		.help = "quality that a wrong result seems to have when it is rated, on a scale of 0 to 100"},
 	AMOUNT("stake", stake, "0.02 ether", "stake that a worker deposits when it registers"),
 	REAL("slash", slash, 0, 1, "0.25",

@@ -228,8 +228,8 @@ static const char *profile_word(size_t i)
 	}
 
 static const struct param params[] = {
-	{PARAM(INT, "websites", struct uptime, websites), RANGE(1, 1e5), .fallback = "1",
-		.help = "number of websites; an item is one check of a website"},
+	{PARAM(INT, "websites", struct uptime, websites), .flags = PARAM_IN_LEGEND, .means = "checks of {} website{s}",
+		RANGE(1, 1e5), .fallback = "1", .help = "number of websites; an item is one check of a website"},
 	DURATION("interval", interval_ns, NULL, "10 s", NULL,
 		"interval between checks of a website by all registered validators"),
 	DURATION("up", up_ns, "off", "1 h", "data = none",
