@@ -115,12 +115,6 @@ double frame_actual_share(const struct frame *frame, const struct factor *factor
 	return has_attackers ? n_own(frame, row, attack) / n : NAN;
 }
 
-double frame_share_of(const struct frame *frame, const char *part, size_t row)
-{
-	size_t attack;
-	return attack_of(part, &attack) == NULL ? NAN : n_own(frame, row, attack) / n_candidates(frame, row, attack);
-}
-
 /* Is the attack's kind the same in all rows, and that of no other attack? */
 static bool kind_names_attack(const struct frame *frame, size_t attack)
 {

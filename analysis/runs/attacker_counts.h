@@ -12,9 +12,6 @@ bool factor_counts_attackers(const struct factor *factor);
  * selected rows differ in their number of candidates, or none of them has an attacker. O(rows). */
 double frame_actual_share(const struct frame *frame, const struct factor *factor, const bool *selected, size_t row);
 
-/* The same for one attack, such as "attacks.0", in one row. NaN: the part is no attack. */
-double frame_share_of(const struct frame *frame, const char *part, size_t row);
-
 /* Sets `whose` of each key of one attack that does not have all the attackers, and adds it to the key's labels. O(rows). */
 void frame_name_attackers(struct frame *frame);
 /* The key for level_words and levels_shorten, which must not call a level "no attack" beside another attack. */

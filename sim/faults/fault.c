@@ -265,32 +265,6 @@ bool fault_forges(const struct plugin_value *fault)
 	return fault->plugin == &fault_rule.plugin && ((const struct fault_rule *)fault->settings)->action == RULE_REPLACE;
 }
 
-static size_t n_outside_largest_group(const struct node_groups *groups, size_t n)
-{
-	size_t n_listed = 0, n_outside = n;
-	for (const struct node_list *group = groups->groups; group < groups->groups + groups->n; group++) {
-		n_listed += group->n;
-		n_outside = n - group->n < n_outside ? n - group->n : n_outside;
-	}
-	return n_listed < n_outside ? n_listed : n_outside; /* the unlisted validators form a group too */
-}
-
-size_t fault_n_taken(const struct plugin_value *fault, size_t n)
-{
-	if (fault->plugin == &fault_crash.plugin || fault->plugin == &fault_pause.plugin) {
-		const struct fault_crash *crash = fault->settings;
-		return crash->nodes.leader ? 1 : crash->nodes.n;
-	}
-	if (fault->plugin == &fault_isolate.plugin) {
-		const struct fault_isolate *isolate = fault->settings;
-		return isolate->follow ? n : isolate->nodes.leader + isolate->nodes.n;
-	}
-	if (fault->plugin == &fault_partition.plugin) {
-		return n_outside_largest_group(&((const struct fault_partition *)fault->settings)->groups, n);
-	}
-	return n;
-}
-
 /* A validator that restarts has missed the messages of its outage. A stalled disk only holds messages back. */
 bool fault_loses_messages(const struct plugin_value *fault)
 {
