@@ -144,7 +144,7 @@ TEST(fake_identities_without_a_lie_get_a_warning)
 TEST(a_sweep_of_losses_shows_the_tail_and_may_compare_the_default_timeout_with_its_number)
 {
 	write_file("t.yaml",
-		"validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 200}\n"
+		"validators: 4\nprotocol: raft\nworkload: {kind: requests, arrivals: 50 /s}\nstop: {items: 200}\n"
 		"sweep: {network.loss: [0.01, 0.1], workload.client_timeout: [auto, 500 ms]}\n");
 	expect("$SYNOD run t.yaml | head -2", 0, "p99");
 }
