@@ -142,6 +142,11 @@ class Content(Case):
         trouble = setup_of(**study, sweep={"validators": [10, 4, 16, 7]})["trouble"]
         self.assertIn("1 to 5 attackers depending on validators", trouble)
 
+    def test_a_second_attack_by_the_same_validators_does_not_list_them(self):
+        attacks = [{"kind": "random"}, {"kind": "equivocate", "nodes": "same"}]
+        trouble = setup_of(workload="vector", attacks=attacks, sweep={"attacks.0.nodes": [[1], [1, 2]]})["trouble"]
+        self.assertEqual(trouble, "random attack; equivocate attack (by the same ones)")
+
     def test_a_fault_has_its_end_however_it_is_written(self):
         for end in {"lasts": "4 s"}, {"until": "7 s"}:
             rows = setup_of(faults=[{"kind": "crash", "nodes": [1, 3], "from": "3 s", **end}], validators=7)
