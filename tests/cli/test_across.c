@@ -104,15 +104,15 @@ TEST(columns_that_would_shrink_the_letters_continue_below)
 	expect("grep -c -F -e 'begin{table*}' -e 'multicolumn{10}' s.tex", 0, "3\n");
 	/* Wide keys stand once, beside the numbers of their rows. */
 	expect("$SYNOD run s.yaml -q --latex --kpi mae,rmse --set 'zip={case: [WIDE_CAPITALS_THAT_FILL_HALF_A_PAGE, b], "
-		   "validators: [7, 8]}' >s.tex; grep -c WIDE s.tex; grep -c '^20 & ' s.tex",
+		   "validators: [7, 8]}' >s.tex; grep -v caption s.tex | grep -c WIDE; grep -c '^20 & ' s.tex",
 		0, "10\n2\n");
 }
 
 TEST(a_default_is_not_told_of_a_rule_that_states_its_own_value)
 {
 	write_file("s.yaml", SENSORS "sweep: {scorer: [mad, {kind: z-score, threshold: 0.45}, none]}\n");
-	expect("$SYNOD run s.yaml -q --latex", 0, "scorer.threshold is 0.3 (0.45 for z-score)");
+	expect("$SYNOD run s.yaml -q --latex", 0, "threshold 0.3; z-score");
 	expect(
-		"$SYNOD run s.yaml -q --latex --set 'sweep={scorer: [mad, z-score]}' >s.tex; grep -c 'threshold is 0.3[;.]' s.tex",
+		"$SYNOD run s.yaml -q --latex --set 'sweep={scorer: [mad, z-score]}' >s.tex; grep -c 'each scorer (threshold 0.3)' s.tex",
 		0, "1\n");
 }

@@ -286,7 +286,7 @@ TEST(listed_attackers_do_not_read_as_a_count)
 {
 	expect_of("protocol: pbft\nvalidators: 7\nworkload: dimweight\nstop: {items: 3}\n"
 			  "attacks: [{kind: targeted, nodes: [0, 1, 2]}]\nsweep: {aggregator: [mean, median]}\n",
-		"where='--kind panels'; " RUN DRAW CAPTION, 0, "The runs have a targeted attack by nodes 0–2.");
+		"where='--kind panels'; " RUN DRAW CAPTION, 0, "targeted attack (by validators 0, 1 and 2,");
 }
 
 TEST(a_default_figure_names_its_setting_and_shows_small_errors)
@@ -294,8 +294,7 @@ TEST(a_default_figure_names_its_setting_and_shows_small_errors)
 	expect_of("protocol: pbft\nvalidators: 7\nworkload: dimweight\naggregator: mean\nstop: {items: 3}\n"
 			  "attacks: [{kind: targeted, count: 2}]\nfaults: [{kind: crash, from: 2 s}]\n"
 			  "sweep: {attacks.0.offset: [5, 6, 1e12], workload.quorum: [n, auto], faults.0.nodes: [[], [3]]}\n",
-		"where='--kind panels'; " RUN DRAW CAPTION, 0,
-		"The runs have a targeted attack with 2 attackers. The crash fault planned for 2 s never began.");
+		"where='--kind panels'; " RUN DRAW CAPTION, 0, "The crash fault planned for 2 s never began.");
 	expect("grep -c '^set logscale y' f.gp", 0, "1\n");
 	expect("where='--kind panels -w attacks.0.offset=5'; " DRAW "grep -c '^set logscale y' f.gp", 1, "0");
 	expect("where='--kind line --kpi mae'; " DRAW "grep ytics f.gp", 0, "'2e11' 2e+11");

@@ -122,6 +122,15 @@ class Content(Case):
         self.assertNotIn("validators", rows["system"])
         self.assertNotIn("ms", setup_of(sweep={"network.latency": ["0.5 ms", "20 ms"]})["system"])
 
+    def test_a_caption_does_not_widen_a_figure_by_its_setup(self):
+        widths = []
+        for n_faults in 0, 8:
+            faults = [{"kind": "slow-link", "factor": 2, "from": f"{i + 1} ms"} for i in range(n_faults)]
+            setup_of(faults=faults, sweep={"validators": [4, 5, 6]})
+            call("plot", "s.h5", "--kind", "line", "--kpi", "messages_per_item", "-o", "x.svg", "--force")
+            widths.append(re.search(r'<svg[^>]*?width="([^"]+)"', Path("x.svg").read_text())[1])
+        self.assertEqual(widths[0], widths[1])
+
     def test_a_default_reads_the_same_if_it_is_written(self):
         self.assertEqual(setup_of(network={"latency": "0.01 s", "loss": 0}, node={"send": "0 ms"}), setup_of())
         self.assertIn("window 9", setup_of(defaults={"protocol pbft": {"window": 9}})["system"])

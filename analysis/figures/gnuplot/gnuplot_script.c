@@ -8,6 +8,7 @@
 #include "figures/layout/text_width.h"
 #include "figures/layout/user_axes.h"
 
+#include "analysis/setup.h"
 #include "base/cleanup.h"
 #include "base/for_python.h"
 #include "base/memory.h"
@@ -230,7 +231,8 @@ static const struct page *set_width(struct plot *plot, const struct page *page)
 	const enum figure_width width = plot->request->width;
 	const bool pairs = page->own_axes && plot_has_pairs(plot->request, page->n_panels);
 	plot->stacked = width == FIGURE_COLUMN && page->columns > 1 && !pairs;
-	bool long_caption = text_columns(chosen(plot->request->note, page->caption)) > CAPTION_COLUMN_MAX;
+	const char *caption = chosen(plot->request->note, page->caption);
+	const bool long_caption = setup_other_columns(plot->request->frame, caption) > CAPTION_COLUMN_MAX;
 	plot->page.wide = width == FIGURE_PAGE || (width != FIGURE_COLUMN && page->wide) ||
 		(width == FIGURE_FITTING && long_caption);
 	if (plot->stacked) {

@@ -401,11 +401,9 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 	text_append(
 		caption, sizeof(caption), "%s", course->has_gaps ? " In gaps of the data only the decision is drawn." : "");
 	const struct axis_label x_label = describe_time(course, caption, sizeof(caption));
-	char shades[CAPTION_MAX] = "", kinds[FAULT_KINDS_BYTES];
-	struct layout described = course->layout;
-	described.shaded_kinds = kinds;
-	fault_windows_caption(&course->faults, &course->layout, shades, sizeof(shades), kinds);
-	layout_describe(&described, caption, sizeof(caption));
+	char shades[CAPTION_MAX] = "";
+	fault_windows_caption(&course->faults, &course->layout, shades, sizeof(shades));
+	layout_describe(&course->layout, caption, sizeof(caption));
 	text_append(caption, sizeof(caption), "%s", shades);
 	describe_runs(course, caption, sizeof(caption));
 	name_values(course, label, sizeof(label));

@@ -63,11 +63,10 @@ struct layout {
 	bool fixes_names;                 /* set it, or `shown_only` of the frame: only inert keys are averaged */
 	bool has_log_x;                   /* set it: the x axis cannot show 0 */
 	bool has_own_caption;             /* set it: the caveats follow an author's text, and are for a paper's readers */
-	const char *shaded_kinds;     /* set it: "crash|pause" if the caption gives the times of these faults; or NULL */
-	char inert[256];              /* labels of inert keys, "a, b and c" */
-	char aliased[256];            /* "faults and validators" */
-	char fixed[FIXED_BYTES];      /* "64 validators and 5 attackers" */
-	const double *sets[SETS_MAX]; /* of layout_init */
+	char inert[256];                  /* labels of inert keys, "a, b and c" */
+	char aliased[256];                /* "faults and validators" */
+	char fixed[FIXED_BYTES];          /* "64 validators and 5 attackers" */
+	const double *sets[SETS_MAX];     /* of layout_init */
 	size_t n_sets;
 };
 

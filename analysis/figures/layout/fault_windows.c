@@ -194,24 +194,18 @@ void fault_windows_describe(const struct fault_windows *shared, char *out, size_
 	text_append(out, size, shared->n > 0 ? "." : "");
 }
 
-void fault_windows_caption(const struct fault_windows *windows, const struct layout *layout, char *out, size_t size,
-	char kinds[FAULT_KINDS_BYTES])
+void fault_windows_caption(const struct fault_windows *windows, const struct layout *layout, char *out, size_t size)
 {
 	char first[1000] = "", words[1000];
-	kinds[0] = '\0';
 	for (size_t p = 0; p < layout->axes[AXIS_PANEL].n; p++) {
 		struct fault_windows shared = fault_windows_common(windows, layout, p);
 		words[0] = '\0';
 		fault_windows_describe(&shared, words, sizeof(words));
-		for (size_t i = 0; p == 0 && i < shared.n && i < SHOWN_MAX; i++) {
-			text_append(kinds, FAULT_KINDS_BYTES, "%s|", shared.windows[i].what);
-		}
 		fault_windows_finish(&shared);
 		if (p == 0) {
 			snprintf(first, sizeof(first), "%s", words);
 		} else if (strcmp(first, words) != 0) {
 			snprintf(first, sizeof(first), " Grey marks the faults.");
-			kinds[0] = '\0';
 			break;
 		}
 	}

@@ -36,11 +36,8 @@ struct fault_windows fault_windows_common(
 void fault_windows_draw(const struct fault_windows *shared, FILE *script, double begin_s, double end_s);
 /* Appends " Grey marks the crash from 5 to 15 s." to a caption if there are windows. */
 void fault_windows_describe(const struct fault_windows *shared, char *out, size_t size);
-/* The same for the windows of all panels; only " Grey marks the faults." if they differ. `kinds` gets the kinds of the
- * faults whose times it gives, as "crash|pause". */
-#define FAULT_KINDS_BYTES 256
-void fault_windows_caption(const struct fault_windows *windows, const struct layout *layout, char *out, size_t size,
-	char kinds[FAULT_KINDS_BYTES]);
+/* The same for the windows of all panels; only " Grey marks the faults." if they differ. */
+void fault_windows_caption(const struct fault_windows *windows, const struct layout *layout, char *out, size_t size);
 /* Names the shaded windows of all panels for a legend: "crash", or "faults" if they differ. NULL: there are none. */
 const char *fault_windows_name(const struct fault_windows *windows, const struct layout *layout, char out[LABEL_MAX]);
 
