@@ -259,10 +259,12 @@ class NewStudies(Case):
 
     def test_errors_name_both_columns_of_a_long_table(self):
         Path("t.csv").write_text(SMALL.format(0, 0, 1, 0, 0, 0).replace("source,value", "who,level"))
-        for option in "", "--source who", "--value level":
+        for option in "", "--value level":
             with self.subTest(option=option):
                 said = shell(f"synod new s --data t.csv --item item --fault-labels state {option} 2>&1 || true")
                 self.assertIn("--source and --value", said)
+        said = shell("synod new s --data t.csv --fault-labels state --source who 2>&1")
+        self.assertIn("6 reports of 3 sources", said)
 
     def test_the_study_of_consensus_says_what_to_call(self):
         with self.assertRaisesRegex(ValueError, "call synod.run"):

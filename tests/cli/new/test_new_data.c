@@ -489,12 +489,13 @@ TEST(guessed_roles_keep_their_warnings_until_the_user_confirms_them)
 	expect(
 		"awk 'BEGIN {print \"truth,p,q,shop,r\"; for (i = 0; i < 30; i++) {t = i % 2 ? \"cat\" : \"dog\"; print t \",\" t \",\" t \",s\" i % 3 \",\" t}}' >pets.csv",
 		0, NULL);
-	expect("$SYNOD new pets --force --data pets.csv >said 2>&1 && $SYNOD run pets.yaml --json >guessed.json", 0,
+	expect("$SYNOD new pets --force --data pets.csv >said 2>&1 && grep ' sources:' pets.yaml", 0, "[p, q, r]");
+	expect("sed -i 's/p, q, r/p, q, shop/' pets.yaml && $SYNOD run pets.yaml --json >guessed.json", 0,
 		"`shop` never reports any class that occurs among the true values");
 	expect("$SYNOD run pets.yaml -o pets.h5 >said 2>&1 && $SYNOD show pets.h5 --notes", 0, "delete `guessed: on`");
 	expect("grep '^  shop  *source' said", 0, NULL);
 	expect(
-		"sed /guessed/d pets.yaml >checked.yaml && $SYNOD run checked.yaml -o checked.h5 >said 2>&1 && ! grep -e shop -e guessed said",
+		"sed /guessed/d pets.yaml >checked.yaml && $SYNOD run checked.yaml -o checked.h5 >said 2>&1 && ! grep -e \"never reports\" -e guessed said",
 		0, NULL);
 	expect("$SYNOD run checked.yaml --json | cmp - guessed.json", 0, NULL);
 	expect(

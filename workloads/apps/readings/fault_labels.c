@@ -3,8 +3,8 @@
  * The result is one flag for each report. Only the measurements of detection read these flags, so no label can change a
  * score or a decision. A label that is misread would silently change all these measurements, so doubts are errors.
  *
- * A label belongs to its reading. It is ignored if the reading is missing, or is replaced by a later one of the same
- * item or window. A reading that `max_age` reuses counts once for each item, and a vector is faulty if any of its
+ * A label belongs to its reading. It is ignored if the reading is missing, which a note tells, or is replaced by a later one
+ * of the same item or window. A reading that `max_age` reuses counts once for each item, and a vector is faulty if any of its
  * readings is. */
 #include "source_reader.h"
 
@@ -150,6 +150,12 @@ bool labels_read(struct source_reader *own, size_t row, size_t i, bool *is_fault
 	}
 	*is_faulty = label == LABEL_FLAG || label == LABEL_NAME;
 	return *is_faulty ? add_fault(reader, labels, row, label) : add_sound(reader, labels, row, label);
+}
+
+void labels_count_unread(struct source_reader *own, size_t row, size_t i)
+{
+	const enum label label = label_of(own->reader->table, row, own->labels[i].column);
+	own->n_unread_faults += label == LABEL_FLAG || label == LABEL_NAME;
 }
 
 /* --- All reports --- */
@@ -306,6 +312,12 @@ bool labels_finish(struct source_reader *own)
 	}
 	for (size_t at = 0; at < own->n_values; at++) {
 		data->is_faulty[at] |= is_listed[data->senders[at]];
+	}
+	if (own->n_unread_faults > 0) {
+		reader_note(reader,
+			"%zu labelled fault%s no reading. A scorer judges only the readings that exist, so the recall and the other "
+			"metrics of detection leave such faults out",
+			own->n_unread_faults, own->n_unread_faults == 1 ? " has" : "s have");
 	}
 	return true;
 }

@@ -36,7 +36,8 @@ struct source_reader {
 	size_t *reports, *claims, *ages; /* columns; claims and ages: NULL: none */
 	struct label_column *labels;     /* by column of reports; NULL: none */
 	struct fault_names faults;
-	size_t n_columns; /* of reports */
+	size_t n_unread_faults; /* labels of faults whose reading is missing */
+	size_t n_columns;       /* of reports */
 	const struct heading_unit *second;
 	const char *true_source;               /* the name under `source` whose rows have the truth; NULL: none */
 	const struct heading_unit *truth_unit; /* from which it is converted; NULL: none */
@@ -67,6 +68,8 @@ void labels_leave_out_unnamed(struct source_reader *own);
 
 /* fault_labels.c. Reads the label of the report in the i-th column of reports. */
 bool labels_read(struct source_reader *own, size_t row, size_t i, bool *is_faulty);
+/* Counts the label in the i-th column if it marks a fault, although the row has no reading for it. */
+void labels_count_unread(struct source_reader *own, size_t row, size_t i);
 /* Checks the labels of all reports, and adds those of `faulty_sources`. */
 bool labels_finish(struct source_reader *own);
 

@@ -443,6 +443,9 @@ static bool add_report(struct source_reader *own, struct reading_row *item, size
 		if (own->source != NO_COLUMN) {
 			table_use_leave_out(&reader->use, 1, source == NO_NAME ? "of other sources" : "without a value");
 		}
+		if (own->labels != NULL && source != NO_NAME) {
+			labels_count_unread(own, row, i);
+		}
 		return true;
 	}
 	if (own->claims != NULL && !reader_value(reader, table, row, own->claims[i], false, &claim)) {
@@ -632,7 +635,7 @@ bool sources_read(struct table_reader *reader)
 			excerpt(own.sources.names[0]).text);
 	}
 	if (reader->has_classes && !has_probabilities) {
-		reader_note_foreign_classes(reader, own.n_values, reader->chooses_columns);
+		reader_note_foreign_classes(reader, reader->chooses_columns);
 	}
 	reader_note_sentinel(reader, own.truth);
 	return true;

@@ -154,28 +154,48 @@ void reader_note_truth_scale(struct table_reader *reader, size_t truth, size_t r
 	}
 }
 
-void reader_note_foreign_classes(struct table_reader *reader, size_t n_values, bool each_source)
+uint32_t sources_find_foreign(const struct readings_data *data, bool *is_foreign)
+{
+	struct arena scratch = {0};
+	bool *is_true = arena_array(&scratch, bool, data->facts.n_classes);
+	bool *agrees = arena_array(&scratch, bool, data->n_sources);
+	const struct reading_row *end = data->rows + data->n_rows;
+	for (const struct reading_row *row = data->rows; row < end; row++) {
+		if (!isnan(row->truth)) {
+			is_true[(uint32_t)row->truth] = true;
+		}
+	}
+	uint32_t n_agreeing = 0;
+	for (const struct reading_row *row = data->rows; row < end; row++) {
+		for (size_t at = row->first; at < row->first + row->n_reports; at++) {
+			const uint32_t source = data->senders[at];
+			if (!agrees[source] && is_true[(uint32_t)data->values[at]]) {
+				agrees[source] = true;
+				n_agreeing++;
+			}
+			is_foreign[source] = !agrees[source];
+		}
+	}
+	arena_finish(&scratch);
+	return n_agreeing;
+}
+
+void reader_note_foreign_classes(struct table_reader *reader, bool each_source)
 {
 	const struct readings_data *data = reader->data;
-	bool *is_true = arena_array(&reader->scratch, bool, data->facts.n_classes), has_truth = false, any = false;
-	bool *agrees = arena_array(&reader->scratch, bool, data->n_sources);
-	bool *reports = arena_array(&reader->scratch, bool, data->n_sources);
+	bool *is_foreign = arena_array(&reader->scratch, bool, data->n_sources), has_truth = false;
+	const bool any = sources_find_foreign(data, is_foreign) > 0;
 	const char **names = arena_array(&reader->scratch, const char *, data->n_sources);
 	uint32_t a_truth = 0, n = 0;
 	for (size_t i = 0; i < data->n_rows; i++) {
 		if (!isnan(data->rows[i].truth)) {
 			a_truth = (uint32_t)data->rows[i].truth;
-			has_truth = is_true[a_truth] = true;
+			has_truth = true;
 		}
-	}
-	for (size_t i = 0; i < n_values; i++) {
-		reports[data->senders[i]] = true;
-		agrees[data->senders[i]] |= is_true[(uint32_t)data->values[i]];
-		any |= is_true[(uint32_t)data->values[i]];
 	}
 	for (uint32_t i = 0; i < data->n_sources; i++) {
 		names[n] = data->source_names[i];
-		n += reports[i] && !agrees[i];
+		n += is_foreign[i];
 	}
 	if (has_truth && !any) {
 		reader_note(reader,
