@@ -28,7 +28,7 @@ const struct attack attack_dissensus = {
 	.plugin = {PLUGIN("dissensus", params, struct attack_dissensus),
 		.summary = "keeps peers from converging in decentralized learning: it sends each honest neighbour a value "
 				   "that cancels the influence of that neighbour's other peers",
-		.idle = "lowest|highest|within", .facts = "needs an exchange", .finish = attack_finish},
+		.idle = "lowest|highest|within", .facts = "needs an exchange, needs numbers", .finish = attack_finish},
 	.knows =
 		"each peer's own value, the values that this peer has received, and its weights. Colluders coordinate. The "
 		"attack replaces the results of all other attacks",

@@ -46,6 +46,7 @@ static struct lie_context *context_of(const struct craft_view *view, struct aren
 	context->round = item.round;
 	context->time_s = sim_time_to_s(item.now);
 	context->truth = item.truth;
+	context->data = item.data;
 	context->training = item.training != NULL ? *item.training : (struct training_view){0};
 	return context;
 }

@@ -9,6 +9,7 @@
 #include "protocols/protocol.h"
 #include "sim/exchange.h"
 #include "workloads/app.h"
+#include "workloads/items.h"
 #include "workloads/rules.h"
 #include "workloads/workload.h"
 
@@ -136,6 +137,13 @@ static bool check_lies_about_models(struct reader *reader, const struct tree *ro
 	return good;
 }
 
+static bool has_vectors_of_classes(const struct scenario *scenario)
+{
+	const struct items_app *items = items_of((const void *)scenario->workload.plugin);
+	return items_n_classes(items) > 0 && !items_have_probabilities(items) &&
+		items_dims(items, scenario->workload.settings) > 1;
+}
+
 bool check_exchange(struct reader *reader, const struct tree *root, const struct scenario *scenario)
 {
 	if (scenario->workload.settings == NULL || exchange_of(scenario) == NULL) {
@@ -145,6 +153,11 @@ bool check_exchange(struct reader *reader, const struct tree *root, const struct
 	if (key != NULL) {
 		return refuse_at(reader, root, key,
 			"%s needs transactions, but under `%s` validators only exchange their values: remove it", key, name);
+	}
+	if (has_vectors_of_classes(scenario)) {
+		return refuse_at(reader, root, "workload.vector",
+			"under `%s`, validators vote on one class for each item, but `workload.vector` joins several: remove it",
+			name);
 	}
 	return check_lies_about_models(reader, root, &scenario->attacks);
 }

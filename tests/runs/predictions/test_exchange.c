@@ -495,7 +495,7 @@ TEST(parts_that_need_a_log_are_refused)
 		"workload: {kind: dimweight, disputes: on}",
 		"workload: {kind: vector, reports: sealed}",
 		"workload: {kind: vector, validation: tolerance}",
-		"workload: {kind: readings, data: digits}",
+		"workload: {kind: readings, data: digits, probabilities: on}",
 		"workload: {kind: fltrain, compression: top-k}",
 		"workload: {kind: fltrain, sessions: 2}",
 		"workload: fltrain\naggregator: fltrust",
