@@ -24,6 +24,7 @@ attacks_sources = files(
   'min_max.c',
   'selfish_mining.c',
   'contract_abuse.c',
+  'noise.c',
   'not_a_number.c',
   'omit.c',
   'miscode.c',

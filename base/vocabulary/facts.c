@@ -114,6 +114,7 @@ const struct fact_trait fact_traits[] = {
 	{"averages by default", "A workload's default aggregator is `mean`."},
 	{"has a quorum share", "A workload's parameter gives the quorum as a fraction of a session's members."},
 	{"has a population", "A workload's parameter is the number of clients that report instead of the validators."},
+	{"draws its reporters", "Only some validators, which are drawn at random, report each item of a workload."},
 	{"has a cohort", "A workload's parameter is the number of clients that are drawn for each round."},
 	{"has a committee", "A workload's parameter chooses nodes that validate the reports instead of a scorer."},
 	{"names the owners of rows",

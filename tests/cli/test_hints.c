@@ -74,7 +74,7 @@ TEST(scenarios_get_hints)
 TEST(the_fields_words_lead_to_their_names)
 {
 	static const char *const cases[][2] = {{"attacks=[Fall-of-Empires]", "`inner-product`"},
-		{"attacks=[gaussian]", "by a uniform value"}, {"defences=krum", "`aggregator` or `scorer`"},
+		{"attacks=[gaussian]", "the attack `noise`"}, {"defences=krum", "`aggregator` or `scorer`"},
 		{"aggregator={kind: bulyan, f: 1}", "`faulty`"}, {"num_seeds=5", "`replications`"},
 		{"stop.iterations=5", "`items`"}, {"network.latency=azure", "{kind: regions, matrix: azure}"},
 		{"faulty=(n-1)/3", "formulas are not"}, {"scorer=mine.py:score", "Python package"}};

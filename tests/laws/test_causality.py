@@ -54,7 +54,7 @@ ON_PROTOCOL = ["silent", "slow-primary", "equivocate", "lying-leader", "collude"
 ON_WORKLOAD = ["random", "targeted", "gradient", "sign-flip", "inflation", "inner-product", "fang", "alie", "min-max",
                "mimic", "free-rider", "random-within", "not-a-number", "adaptive", "sybil", "no-reveal", "dissensus",
                "label-flip", "poisoning", "hold-back", "re-rate", "pay-regardless", "late-submit", "no-refund",
-               "self-rate", "whitewash", "lazy", "skip-check"]
+               "self-rate", "whitewash", "lazy", "skip-check", "noise"]
 DRAWS_MAX = 100
 
 

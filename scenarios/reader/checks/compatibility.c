@@ -88,6 +88,14 @@ static bool suits_workload(const struct plugin_value *value, const struct tree *
 		return false;
 	}
 	const struct attack_common *common = value->settings;
+	if (attack_probability(common) < 1 && !can_pause(value, scenario)) {
+		*name = "probability";
+		snprintf(error, 256,
+			"`probability` is drawn for each item whose report an attack changes, but `%.60s` acts in another way here: "
+			"remove this key",
+			attack->plugin.name);
+		return false;
+	}
 	if (attack_pause_length(common) > 0 && !can_pause(value, scenario)) {
 		*name = common->off_for > 0 ? "off_for" : "on_for";
 		snprintf(error, 256,

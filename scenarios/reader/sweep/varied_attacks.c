@@ -100,7 +100,7 @@ static bool is_kept(const struct rewriter *rewriter, size_t point, size_t i, con
 	while (param->name != NULL && strcmp(param->name, name) != 0) {
 		param++;
 	}
-	return param->name != NULL && !attack_param_is_own(param) && !words_have("off_for on_for", name);
+	return param->name != NULL && !attack_param_is_own(param) && !words_have("off_for on_for probability", name);
 }
 
 /* Records a key that `adaptive` keeps, unless it cannot restrict the chosen attackers. */

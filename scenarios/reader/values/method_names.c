@@ -20,8 +20,8 @@ static const struct {
 		"federated averaging (FedAvg) is `protocol: central` with `aggregator: mean` and `workload: {kind: fltrain, server: plain, quorum: n, weights: rows, optimiser: sgd, local_steps: 5}`"},
 	{"workload|table", "mnist|fashionmnist|emnist|femnist|cifar|cifar10|cifar100|imagenet",
 		"this data set is not built in. `workload: {kind: fltrain, data: digits}` has small handwritten digits. For other data, give `data` a CSV file, or a PyTorch `Dataset` in Python (see docs/topics/pytorch.md)"},
-	{"attack", "gaussian|gauss|normal|noise|gaussiannoise|normalnoise|whitenoise|randomnoise",
-		"no attack adds Gaussian noise to an honest value. The attack `random` replaces a prediction by a uniform value, and only a gradient by Gaussian noise"},
+	{"attack", "gaussian|gauss|normal|gaussiannoise|normalnoise|whitenoise|randomnoise",
+		"the attack `noise` adds Gaussian noise to a prediction or a gradient. The attack `random` replaces a gradient by Gaussian noise"},
 };
 
 const char *keys_of_method(const char *name, const char *sort)
