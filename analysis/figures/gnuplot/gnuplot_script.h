@@ -11,6 +11,8 @@
 #include "gnuplot_text.h"
 #include "runs/labels.h"
 
+#define HEIGHT_MAX_PT 610.0 /* 21.5 cm: a page's text, without a caption of LaTeX */
+
 #define PLOT_COLUMN_PT 241.0 /* 8.5 cm */
 #define PLOT_PAGE_PT 496.0   /* 17.5 cm */
 #define PANEL_LOW_PT 68.0    /* the least height of a panel, unless the figure would exceed a page */
@@ -200,5 +202,8 @@ size_t plot_style(size_t i);
 /* Fills of one colour also have lines, since prints may be grey: writes the fill for drawing the same area again. False: this
  * colour has no lines. */
 bool plot_hatching(size_t i, bool pale, char fill[120]);
+
+/* Checks the names before any file is replaced, and removes what an interrupted gnuplot has left. */
+bool plot_check_names(const struct plot *plot, struct results_error *error);
 
 #endif
