@@ -25,7 +25,7 @@ static int prepare(void **state)
 
 TEST(a_sync_takes_its_time)
 {
-	expect(RUN "--long", 0, " 40          25 ");
+	expect(RUN "--kpi latency_mean_s | tr -s ' '", 0, "\ncompleted 25\n");
 	expect(TRACE "| grep -m 1 'v2 .* committed  instance 1,'", 0, " 25.000000 ");
 	/* A blocking sync holds back the messages, here the log. */
 	expect(TRACE "--set protocol.sync=blocks | grep -m 1 'v1 .* committed'", 0, " 25.000000 ");

@@ -43,7 +43,7 @@ TEST(rows_of_classes_have_a_truth_in_another_file)
 	expect("$SYNOD new votes --data votes.csv --item photo --truth-file right.csv", 0,
 		"10 items with 40 reports of 4 sources");
 	expect("$SYNOD run votes.yaml --set replications=1 --kpi accuracy,corruption_rate | tr -s ' '", 0,
-		"majority none 80 20 ");
+		"completed 80 20\n");
 	expect("cat votes.yaml", 0, "aggregator: [majority, weighted-majority]");
 }
 
@@ -125,7 +125,7 @@ static void expect_study(const char *options, const char *changes, const char *c
 	snprintf(command, sizeof(command),
 		"$SYNOD new own --force --like consensus %s && "
 		"$SYNOD run own.yaml --set replications=2 --set stop.items=6 %s --no-table --force -o own.h5 >ran && "
-		"! grep ' is unsafe: ' ran && cat ran",
+		"! grep ' is unsafe: ' ran && $SYNOD show own.h5 --claims",
 		options, changes);
 	expect(command, 0, claim);
 	expect("$SYNOD show own.h5 --claims >said && ! grep -E 'no (run|value)' said && cat said", 0,
@@ -549,11 +549,12 @@ TEST(a_model_that_loses_against_a_constant_gets_a_note)
 	expect("echo 'workload: {kind: readings, data: turn.csv, target: y}\nprotocol: raft' >turn.yaml", 0, NULL);
 	table("turn.csv", "x,y", 80, "i % 8, (i < 40 ? i % 8 : 7 - i % 8) + .5");
 	expect("$SYNOD run turn.yaml", 0, "`mae` than always predicting");
-	expect("! $SYNOD run turn.yaml --set 'attacks=[{kind: targeted, count: 1}]' 2>&1 | grep constant", 0, NULL);
+	expect(
+		"! $SYNOD run turn.yaml --set 'attacks=[{kind: targeted, count: 1}]' 2>&1 | grep 'always predicting'", 0, NULL);
 	table("turn.csv", "x,y", 80, "i % 8, ((i < 40 ? i % 8 : 7 - i % 8) < 3 ? \"low\" : \"high\")");
 	expect("$SYNOD run turn.yaml", 0, "is less accurate than always predicting");
 	table("turn.csv", "x,y", 80, "i % 8, i % 8 + 100.5");
-	expect("! $SYNOD run turn.yaml 2>&1 | grep constant", 0, NULL);
+	expect("! $SYNOD run turn.yaml 2>&1 | grep 'always predicting'", 0, NULL);
 }
 
 TEST(a_faulty_sensor_stays_a_source)
