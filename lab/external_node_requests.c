@@ -49,7 +49,9 @@ void external_fail(struct node *node, const char *why)
 {
 	const char *invariant = protocol_broken_invariant(own_protocol(lab_of(node)), node);
 	if (invariant != NULL) {
-		watch_violated(lab_of(node), invariant, node->id, node->id, 0, 0, 0, why);
+		struct arena *arena = &node->world->arena; /* the texts may be in that of a member set, which ends earlier */
+		watch_violated(
+			lab_of(node), arena_strdup(arena, invariant), node->id, node->id, 0, 0, 0, arena_strdup(arena, why));
 		return;
 	}
 	struct outside *outside = lab_of(node)->environment;

@@ -87,6 +87,7 @@ void memory_check(struct lab *lab)
 	int64_t bound = lab->scenario->stop.memory_bytes;
 	uint64_t events_max = (uint64_t)lab->scenario->stop.events;
 	discard_old_state(lab);
+	membership_settle(lab);
 	uint64_t bytes = memory_lately_held(lab);
 	if (bound >= 0 && bytes > (uint64_t)bound) {
 		end_run(lab, VERDICT_LIMIT, "memory %.6g MiB", (double)bound / MIB);

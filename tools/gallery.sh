@@ -77,3 +77,4 @@ draw readings crash gallery/readings --set='record=[readings]' --set='stop={time
 draw confusion soft-voting gallery/confusion --where attacks.0.count=3
 draw sources sensors.yaml gallery/sources --set='record=[readings]'
 draw seats new/members gallery/seats --set='attacks.0.nodes=[1, 2, 5]'
+draw stakes new/members gallery/stakes --set='membership={kind: staking, every: 10, order: keep, reward: 0, floor: 0.2}'

@@ -1,5 +1,6 @@
 #include "sim/registry.h"
 #include "workloads/items.h"
+#include "workloads/membership_rule.h"
 #include "workloads/monitor.h"
 #include "workloads/prediction.h"
 #include "workloads/rewards.h"
@@ -49,3 +50,5 @@ REGISTRY(aggregator_registry, .sort = "aggregator", .plural = "aggregators",
 	.settings_min = sizeof(struct aggregator_common), .lacks = aggregator_lacks);
 REGISTRY(monitor_registry, .sort = "monitor", .plural = "monitors");
 REGISTRY(reward_registry, .sort = "reward strategy", .plural = "rewards");
+REGISTRY(membership_registry, .sort = "membership", .plural = "memberships",
+	.settings_min = sizeof(struct membership_common));

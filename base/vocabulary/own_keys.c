@@ -26,6 +26,7 @@ const char *own_keys_reserved(const char *role)
 		{"rewards",
 			OF_RULES "pool|sessions|epochs|epoch|work|consistency|outliers|limit|exclude|funds|stake|slash|"
 					 "claim_epochs|pause|claims|plan|answers"},
+		{"membership", OF_RULES "members|every|minimum|votes|order|seats|floor"},
 		{"predictor", OF_PROGRAMS "train|shards|label_noise|drift|retrain|retrain_at|cost|batch|raw|classifier|file"},
 	};
 	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++) {

@@ -292,6 +292,7 @@ static const char *part_of(const struct registry *registry, size_t i)
 		: attack->poison != NULL                                                      ? "on training"
 		: attack_on_predictions(attack)                                               ? "on predictions"
 		: attack->tamper != NULL || attack->ignores != NULL || attack->defers != NULL ? "on nodes' messages"
+		: attack->omits_votes                                                         ? "on nodes' messages"
 		: attack_on_nodes(attack)                                                     ? "on nodes as a whole"
 		: attack->misconduct                                                          ? "on a workload's rules"
 																					  : "on commands";

@@ -11,6 +11,7 @@
 #include "protocols/protocol.h"
 #include "sim/registry.h"
 #include "workloads/builtin.h"
+#include "workloads/membership_rule.h"
 #include "workloads/monitor.h"
 #include "workloads/prediction.h"
 #include "workloads/rewards.h"
@@ -30,5 +31,6 @@ void builtin_add(void)
 	registry_fill(&aggregator_registry, builtin_aggregators);
 	registry_fill(&monitor_registry, builtin_monitors);
 	registry_fill(&reward_registry, builtin_rewards);
+	registry_fill(&membership_registry, builtin_memberships);
 	registry_fill(&attack_registry, builtin_attacks);
 }

@@ -189,7 +189,7 @@ static const struct protocol *with_timeouts(const struct protocol *protocol)
 static struct {
 	char what[2 * PLUGIN_NAME_MAX]; /* its sort and its name: "aggregator midpoint" */
 	size_t module_i;
-} added[MODULES_MAX * 5 * SYNOD_MODULE_MAX];
+} added[MODULES_MAX * 6 * SYNOD_MODULE_MAX];
 static size_t n_added;
 
 const struct synod_module *module_with(const char *what)
@@ -255,9 +255,13 @@ static bool add_all(const char *path, const struct synod_module *module, char wh
 		const size_t size = sizeof(struct scorer);
 		good = add(&scorer_registry, with_costs(&module->scorers[i]->plugin, size, costs), size, path, why);
 	}
+	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->memberships[i] != NULL; i++, n++) {
+		good = add(&membership_registry, &module->memberships[i]->plugin, sizeof(struct membership_rule), path, why);
+	}
 	if (good && n == 0) {
 		snprintf(why, MODULE_WHY,
-			"%s adds nothing: its SYNOD_MODULE lists no protocol, attack, aggregator, scorer or workload", path);
+			"%s adds nothing: its SYNOD_MODULE lists no protocol, attack, aggregator, scorer, membership rule or workload",
+			path);
 	}
 	return good && n > 0;
 }

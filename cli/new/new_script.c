@@ -1,4 +1,4 @@
-/* `synod new --kind`: writes a script in Lua or an attack in C, with comments, from scenarios/new/. */
+/* `synod new --kind`: writes a script in Lua, a module in C or a program in Python, with comments, from scenarios/new/. */
 #include "new_script.h"
 
 #include "argument_errors.h"
@@ -68,17 +68,37 @@ void new_print_compiler(void)
 	fputs("pkg-config --cflags synod)", stdout);
 }
 
+struct language {
+	const char *ending, *template_ending, *comment, *noun;
+};
+
+static const struct language in_lua = {".lua", ".lua", "--", "script"}, in_c = {".c", ".c.in", "//", "module"},
+							 in_python = {".py", ".py.in", "#", "program"};
+
+static const struct language *language_of(const char *kind, const char *name)
+{
+	if (has_ending(name, in_python.ending)) {
+		return &in_python;
+	}
+	const bool is_c = has_ending(name, in_c.ending) ||
+		(strcmp(kind, "attack") == 0 && !has_ending(name, in_lua.ending));
+	return is_c ? &in_c : &in_lua;
+}
+
 /* NULL, with a message: there is no such template. The caller frees the text. */
-static char *read_template(const char *kind, bool is_c)
+static char *read_template(const char *kind, const struct language *language)
 {
 	char template[80];
-	const bool is_attack = strcmp(kind, "attack") == 0;
-	snprintf(template, sizeof(template), is_c ? "new/%.40s.c.in" : "new/%.40s.lua", is_attack && !is_c ? "lie" : kind);
+	const bool is_lie = strcmp(kind, "attack") == 0 && language == &in_lua;
+	snprintf(template, sizeof(template), "new/%.40s%s", is_lie ? "lie" : kind, language->template_ending);
 	char *text = strchr(kind, '/') == NULL ? shipped_text(template) : NULL;
-	if (text == NULL && is_c) {
+	if (text == NULL && language == &in_c) {
 		complain(
-			"only --kind attack has a template in C: --like copies pbft or raft, the manual's folder docs/extending "
-			"has a complete protocol, workload and aggregator, and a name such as mine.lua gives a script");
+			"only --kind attack and membership have templates in C: --like copies pbft or raft, the manual's folder "
+			"docs/extending has a complete protocol, workload and aggregator, and a name such as mine.lua gives a script");
+	} else if (text == NULL && language == &in_python) {
+		complain("only --kind membership has a template in Python: the manual's page docs/topics/python-rules.md has "
+				 "examples of other rules, and a name such as mine.lua gives a script");
 	} else if (text == NULL) {
 		complain("--kind must be " NEW_SCRIPT_KINDS ", got %s", kind);
 	}
@@ -97,9 +117,9 @@ static bool hides_its_library(const char *text, const char *path)
 int new_script(const char *kind, const char *name, bool force)
 {
 	name = name == NULL ? "mine" : name;
-	const bool is_c = has_ending(name, ".c") || (strcmp(kind, "attack") == 0 && !has_ending(name, ".lua"));
-	const char *ending = is_c ? ".c" : ".lua";
-	char *text = read_template(kind, is_c);
+	const struct language *language = language_of(kind, name);
+	const char *ending = language->ending;
+	char *text = read_template(kind, language);
 	if (text == NULL) {
 		return EXIT_USAGE;
 	}
@@ -113,7 +133,7 @@ int new_script(const char *kind, const char *name, bool force)
 		return EXIT_USAGE;
 	}
 	struct output_kind output_kind = {
-		.endings = ending + 1, .begins = is_c ? "//" : "--", .force = force, .always_new = true};
+		.endings = ending + 1, .begins = language->comment, .force = force, .always_new = true};
 	struct output output;
 	struct results_error error;
 	if (output_open(&output, path, &output_kind, &error)) {
@@ -122,13 +142,17 @@ int new_script(const char *kind, const char *name, bool force)
 	}
 	int status = error.text[0] == '\0' ? EXIT_DONE : output_failed(&error);
 	if (status == EXIT_DONE) {
-		printf("%s: edit this %s, and run it with `", path, is_c ? "attack" : "script");
-		if (is_c) {
+		printf("%s: edit this %s, and run it with `", path, language->noun);
+		if (language == &in_c) {
 			new_print_compiler();
 			print_command(text, " " STEM "c -o ", path);
 			fputs(" && ", stdout);
 		}
-		print_command(strstr(text, "     synod "), "synod ", path);
+		if (language == &in_python) {
+			print_command(text, "python3 ", path);
+		} else {
+			print_command(strstr(text, "     synod "), "synod ", path);
+		}
 		fputs("`\n", stdout);
 	}
 	free(path);

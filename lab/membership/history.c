@@ -1,7 +1,7 @@
 /* Fetches the batches that a newcomer or a laggard lacks, in parts and from one validator at a time.
  *
  * A message names a range of instances, and its receiver reads them from the sender's log. They are assumed to be genuine. */
-#include "membership_inner.h"
+#include "evidence.h"
 
 #define INSTANCE_BYTES 16
 
@@ -65,8 +65,13 @@ static void answer(struct node *node, const struct message *fetch)
 		return;
 	}
 	uint64_t last = fetch->extra, n_bytes = 0;
-	while (last < set->base && n_bytes < HISTORY_PART_BYTES && own->log[last + 1].batch != NULL) {
-		n_bytes += INSTANCE_BYTES + own->log[++last].batch->size_bytes;
+	while (last < set->base && n_bytes < HISTORY_PART_BYTES) {
+		const struct batch *batch = log_slot_of(membership_of(node), node->id, last + 1).batch;
+		if (batch == NULL) {
+			break;
+		}
+		last++;
+		n_bytes += (uint64_t)INSTANCE_BYTES + batch->size_bytes + evidence_bytes_of(membership_of(node), last);
 	}
 	struct message *part = handover_message(node, HANDOVER_HISTORY, set);
 	part->extra = last;
@@ -80,11 +85,13 @@ void history_receive(struct node *node, const struct message *message)
 		answer(node, message);
 		return;
 	}
-	const struct member_validator *sender = &membership_of(node)->validators[message->from];
-	const uint64_t before = applied_by(node), last = message->extra;
-	assert(last < sender->log_capacity);
-	while (applied_by(node) < last && sender->log[applied_by(node) + 1].batch != NULL) {
-		common_log_append(node, sender->log[applied_by(node) + 1]);
+	const uint64_t before = applied_by(node);
+	while (applied_by(node) < message->extra) {
+		const struct log_slot slot = log_slot_of(membership_of(node), message->from, applied_by(node) + 1);
+		if (slot.batch == NULL) {
+			break;
+		}
+		common_log_append(node, slot);
 	}
 	if (applied_by(node) > before && history_is_lacking(node)) {
 		validator_of(node)->source = message->from;

@@ -73,7 +73,7 @@ static void start(struct node *node)
 const struct protocol protocol_bullshark = {
 	.plugin = {PLUGIN("bullshark", params, struct narwhal_settings),
 		.summary = "Bullshark (Spiegelman et al., CCS 2022), partially synchronous: a DAG of certified blocks",
-		.finish = graph_finish, .facts = "promises totality, adds retransmission"},
+		.finish = graph_finish, .facts = "promises totality, adds retransmission, orders a graph"},
 	NARWHAL_PROTOCOL,
 	GRAPH_KNOWN_LEADERS,
 	.state_size = sizeof(struct narwhal),

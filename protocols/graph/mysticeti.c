@@ -370,7 +370,7 @@ static void expect(const struct node *node, const struct message *message)
 const struct protocol protocol_mysticeti = {
 	.plugin = {PLUGIN("mysticeti", params, struct graph_settings),
 		.summary = "Mysticeti-C (Babel et al., NDSS 2025), Sui's protocol: a DAG of uncertified blocks",
-		.finish = finish, .facts = "promises totality, adds retransmission"},
+		.finish = finish, .facts = "promises totality, adds retransmission, orders a graph"},
 	GRAPH_PROTOCOL,
 	GRAPH_KNOWN_LEADERS,
 	.state_size = sizeof(struct mysticeti),

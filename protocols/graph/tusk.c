@@ -170,7 +170,7 @@ static void start(struct node *node)
 const struct protocol protocol_tusk = {
 	.plugin = {PLUGIN("tusk", params, struct tusk_settings),
 		.summary = "Tusk (Danezis et al., EuroSys 2022), asynchronous: a DAG of certified blocks and a common coin",
-		.finish = graph_finish, .facts = "promises totality, adds retransmission"},
+		.finish = graph_finish, .facts = "promises totality, adds retransmission, orders a graph"},
 	NARWHAL_PROTOCOL,
 	.leader = latest_leader,
 	.state_size = sizeof(struct tusk),

@@ -378,6 +378,7 @@ const struct protocol protocol_raft = {
 	.view = view,
 	.stored_view = stored_view,
 	.leader = leader,
+	.awaited_leader = leader,
 	.part = part,
 	.enough = enough,
 	.log_last = log_last,

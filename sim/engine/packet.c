@@ -80,7 +80,7 @@ void world_batch_free(struct world *world, const struct batch *batch)
 void *node_passing(struct node *node, size_t size)
 {
 	struct world *world = node->world;
-	return arena_alloc(world->passes ? &world->passing[world->passing_now] : &world->arena, size);
+	return arena_alloc(world->passes ? &world->passing[world->passing_now] : node_arena(node), size);
 }
 
 void world_pass(struct world *world)

@@ -48,7 +48,10 @@ bool field_change_apply(
 	if (node->world->seats != NULL && node->id < node->n_validators && node->world->seats[node->id] != NULL) {
 		node = node->world->seats[node->id]; /* the seat signs the copy */
 	}
-	if (change->seating != node->seating) { /* a signature holds only within its member set */
+	/* A signature holds only within its member set, and a certificate is freed when the set is closed. */
+	const uint32_t n_closings = node->seating != NULL ? node->seating->n_closings : 0;
+	if (change->seating != node->seating || change->n_closings != n_closings) {
+		change->n_closings = n_closings;
 		change->any = change->other = false;
 		change->seating = node->seating;
 	}

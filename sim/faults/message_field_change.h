@@ -21,6 +21,7 @@ struct field_change {
 	bool any, other;
 	uint64_t last, before;
 	const struct seating *seating; /* whose messages had the earlier values */
+	uint32_t n_closings;           /* of that seating */
 };
 
 /* False: the text has another form. */

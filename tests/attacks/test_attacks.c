@@ -403,7 +403,7 @@ TEST(test_finish)
 		int n_forms = (attack->rewrite != NULL) + (attack->craft != NULL) + (attack->identities != NULL) +
 			(attack->poison != NULL) + (attack->tamper != NULL) + (attack->pauses != NULL) + attack->doubles +
 			(attack->ignores != NULL) + (attack->defers != NULL) + (attack->mine != NULL) + (attack->plot != NULL) +
-			attack->misconduct + (attack->withholds != NULL) + attack->chooses;
+			attack->misconduct + (attack->withholds != NULL) + attack->chooses + attack->omits_votes;
 		assert_int_equal(n_forms + (n_forms == 0 && attack->alter != NULL), 1);
 		assert_int_equal(attack_on_nodes(attack) + attack_on_predictions(attack) + attack->misconduct, n_forms);
 	}

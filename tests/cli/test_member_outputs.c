@@ -119,9 +119,9 @@ TEST(why_and_traces_know_the_members)
 
 TEST(the_template_removes_the_attackers_and_travels_in_an_archive)
 {
-	expect("$SYNOD new own.lua --kind membership", 0, "synod run new/members --set membership=own.lua");
-	expect("$SYNOD new study --like new/members && $SYNOD run study.yaml --set membership=own.lua -o own.h5 | "
-		   "grep \"attackers out.*mean bad seats.*msgs/item\"",
+	expect("$SYNOD new own.lua --kind membership", 0, "synod run new/members --set 'membership={kind: own.lua");
+	expect("$SYNOD new study --like new/members && $SYNOD run study.yaml --set membership=own.lua "
+		   "--set membership.floor=0.6 -o own.h5 | grep \"attackers out.*mean bad seats.*msgs/item\"",
 		0, NULL);
 	/* The review and the node of each member that loses its seat. */
 	expect("$SYNOD show own.h5 --table membership --csv | awk -F, '$7 == 1 && $14 == -1 { print $2 \":\" $6 }' | xargs",

@@ -342,7 +342,7 @@ class Refusals(unittest.TestCase):
             self.assertEqual(synod("check", "-", scenario=scenario).returncode, status)
 
     def test_a_training_and_a_rule_in_python_learn_what_to_use(self):
-        for keys, words in (({"workload": "fltrain"}, "`workload.committee`"), ({"membership": "own.py"}, "in Lua")):
+        for keys, words in (({"workload": "fltrain"}, "`workload.committee`"), ({"membership": "own.py"}, "synod.run")):
             self.assertIn(words, synod("check", "-", scenario=PARCELS | {"membership": "suspend"} | keys).stderr)
 
     def test_each_conflict_names_the_key(self):

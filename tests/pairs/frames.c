@@ -85,6 +85,7 @@ static const struct {
 	{"attack collude", LONGER "attacks.0.nodes=[3, 4]; attacks.0.groups=[[5, 6], [0, 1, 2]]; workload.arrivals=500 /s"},
 	{"attack double-vote", "attacks.0.nodes=[5, 6]; faults.7=" CAMPAIGN(1) "; faults.8=" CAMPAIGN(2)},
 	{"attack withhold-batches", "attacks.0.reach=1"},
+	{"attack omit-votes", LONGER "attacks.0.nodes=[0, 1]; membership.kind=reputation"},
 	{"attack inflation", "attacks.0.offset=-1"},
 	{"attack pick-reports", "attacks.0.nodes=[0]; attacks.9={kind: sign-flip, nodes: [0]}; workload.quorum=4"},
 	{"aggregator", LONGER "validators=11; workload.quorum=8"},

@@ -72,6 +72,7 @@ static struct {
 	{"layer", "protocols/include/synod/protocol.h", "includes synod/module.h only in a module"},
 	{"layer", "workloads/include/synod/workload.h", "includes synod/module.h only in a module"},
 	{"layer", "workloads/include/synod/aggregator.h", "includes synod/module.h only in a module"},
+	{"layer", "workloads/include/synod/membership.h", "includes synod/module.h only in a module"},
 	{"layer", "attacks/include/synod/attack.h", "includes synod/module.h only in a module"},
 	{"layer", "studies/explore/attempt.c", "the search reads the inner state of a run"},
 	{"raw runs", "analysis/summary/summary_cells.c", "reads the verdicts of stored runs, before its pivot exists"},

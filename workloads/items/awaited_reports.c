@@ -73,7 +73,7 @@ static const struct excused *find_excused(struct application *application, uint6
 	find_senders(application, item, own->scratch);
 	for (uint32_t i = 0; i < settings->n_validators; i++) {
 		const bool is_excused = own->scratch[i] && ((down != NULL && down->is[i]) || is_silent(&own->attendance[i]));
-		stake += own->scratch[i] && !is_excused ? stake_of(&settings->stakes, i) : 0;
+		stake += own->scratch[i] && !is_excused ? item_quorum_stake(application, item, i) : 0;
 		n_silent += is_excused;
 		own->scratch[i] = is_excused;
 	}

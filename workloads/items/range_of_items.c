@@ -99,7 +99,7 @@ static bool lacks_quorum(const struct items_outside *items, const struct closing
 	const struct application *application = outside_shared(items->range->outside);
 	double stake = 0;
 	for (uint32_t i = 0; i < closing->n; i++) {
-		stake += stake_of(&application->settings.stakes, closing->nodes[i]);
+		stake += item_quorum_stake(application, closing->item, closing->nodes[i]);
 	}
 	return items->common->reports != REPORTS_SEALED &&
 		!quorum_is_met(application_quorum(application, closing->item), closing->n, stake);
@@ -108,6 +108,8 @@ static bool lacks_quorum(const struct items_outside *items, const struct closing
 static void describe_reports(const struct items_outside *items, const struct closing_view *closing)
 {
 	struct range_watch *watch = items->range;
+	watch->stakes = item_stakes(outside_shared(watch->outside), closing->item, STAKES_AS_WEIGHTS);
+	watch->stakes.n_validators = items->n_validators;
 	watch->lacks_quorum = lacks_quorum(items, closing);
 	watch->gaps_are_seats = false;
 	for (uint32_t i = 0; i < items->n_identities; i++) {

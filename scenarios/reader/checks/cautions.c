@@ -445,10 +445,13 @@ static int64_t fewest_members_wanted(const struct scenario *scenario)
 	if (rule->size != NULL) {
 		return rule->size(scenario->membership.settings);
 	}
+	if (membership_follows_stakes(scenario->membership.settings)) {
+		return INT64_MAX; /* these keys keep `minimum` members by themselves */
+	}
 	if (rule->plugin.from_file != NULL) {
 		return scenario->n_validators - 1; /* a script may replace each member that it removes */
 	}
-	if (rule->review != NULL) {
+	if (rule->review != NULL && plugin_declares(&scenario->membership, "judges only reports")) {
 		return membership_first_size(&scenario->membership, scenario_n_voters(scenario)) - 1;
 	}
 	int64_t fewest = INT64_MAX;

@@ -10,6 +10,7 @@
 #include "protocols/script_fields.h"
 #include "scenarios/population.h"
 #include "workloads/items.h"
+#include "workloads/membership_rule.h"
 #include "workloads/monitor.h"
 #include "workloads/rewards.h"
 #include "workloads/rules.h"
@@ -37,6 +38,13 @@ static void imply(const struct asking *asking, bool holds, const char *phrases)
 /* The condition of a fact that depends on settings which are not known. */
 #define MAYBE " if its settings say so"
 
+static bool has_vote_messages(const struct plugin_value *protocol, const struct protocol_forgery *forgery)
+{
+	const bool has_graph = plugin_declares(protocol, "orders a graph") ||
+		protocol_is_script_on_graph((const void *)protocol->plugin);
+	return forgery->propose != NULL && (forgery->vote != NULL || forgery->acknowledge != NULL) && !has_graph;
+}
+
 static void of_protocol(const struct asking *asking)
 {
 	const struct protocol *protocol = (const void *)asking->value->plugin;
@@ -53,6 +61,8 @@ static void of_protocol(const struct asking *asking)
 	imply(asking, forgery->propose != NULL, "offers proposals");
 	imply(asking, forgery->vote != NULL || forgery->grant != NULL, "offers votes, offers second votes");
 	imply(asking, forgery->vote != NULL, "offers votes for batches");
+	imply(asking, has_vote_messages(asking->value, forgery), "offers vote messages");
+	imply(asking, protocol->awaited_leader != NULL, "offers turns of leaders");
 	imply(asking, forgery->claim != NULL, "offers certificates");
 	imply(asking, forgery->bend != NULL, "offers reducible certificates");
 	imply(asking, forgery->acknowledge != NULL, "offers acknowledgements");
@@ -187,6 +197,16 @@ static void of_reward_rule(const struct asking *asking)
 	of_script(asking);
 }
 
+static void of_membership_rule(const struct asking *asking)
+{
+	const struct membership_common *common = asking->value->settings;
+	if (common != NULL) {
+		imply(asking, common->votes, "needs vote messages if votes = on, offers recorded votes");
+	} else {
+		imply(asking, plugin_declares(asking->value, "reads stakes"), "offers recorded votes" MAYBE);
+	}
+}
+
 static void of_attack_on_nodes(const struct asking *asking, const struct attack *attack)
 {
 	static const struct {
@@ -222,6 +242,7 @@ static void of_attack_on_nodes(const struct asking *asking, const struct attack 
 	imply(asking, attack->tamper != NULL && (needs & ~(unsigned)NEEDS_MEMPOOL) != 0, "needs direct messages");
 	imply(asking, common != NULL && common->nodes.leader, "needs a leader if nodes = leader");
 	imply(asking, attack->doubles, "needs twins");
+	imply(asking, attack->omits_votes, "needs recorded votes");
 	imply(asking, attack->defers != NULL, "needs open reports");
 }
 
@@ -298,6 +319,7 @@ static void visit_implied(const struct registry *registry, const struct asking *
 		{&aggregator_registry, of_aggregator},
 		{&monitor_registry, of_monitor},
 		{&reward_registry, of_reward_rule},
+		{&membership_registry, of_membership_rule},
 		{&attack_registry, of_attack},
 		{&fault_registry, of_fault},
 	};

@@ -6,6 +6,7 @@
 #include "normalise_spelling.h"
 #include "sweep/sweep.h"
 #include "defaults/replaced_defaults.h"
+#include "workloads/membership_rule.h"
 #include "workloads/rewards.h"
 #include "workloads/rule_program.h"
 #include "workloads/rules.h"
@@ -42,6 +43,9 @@ static struct role role_of(const struct registry *registry)
 	}
 	if (registry == &attack_registry) {
 		return (struct role){"attacks", sizeof(struct attack)};
+	}
+	if (registry == &membership_registry) {
+		return (struct role){"membership", sizeof(struct membership_rule)};
 	}
 	return (struct role){"rewards", sizeof(struct reward_strategy)};
 }

@@ -458,12 +458,6 @@ static bool refuse_kind(struct reader *reader, const struct tree *kind, const st
 	}
 	const char *ending = strstr(kind->text, ".py");
 	const bool is_python = ending != NULL && !isalpha((unsigned char)ending[3]);
-	if (is_python && strcmp(registry->sort, "membership") == 0) {
-		diagnostics_error(reader->diagnostics, kind->place,
-			"%s takes no rule in Python: write it in Lua, beginning with `synod new mine.lua --kind membership`",
-			path_text(path).text);
-		return false;
-	}
 	if (is_python) {
 		diagnostics_error(reader->diagnostics, kind->place,
 			"%s: a scenario cannot name a Python file. The Python package takes your own functions and models, as in "

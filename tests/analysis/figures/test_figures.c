@@ -223,7 +223,7 @@ TEST_WITH(test_svg_bytes, folder_setup, folder_teardown)
 			figure_kinds[i] == &figure_scatter || figure_kinds[i] == &figure_strategies ||
 			figure_kinds[i] == &figure_confusion || figure_kinds[i] == &figure_rounds ||
 			figure_kinds[i] == &figure_panels || figure_kinds[i] == &figure_seats ||
-			figure_kinds[i] == &figure_errors) {
+			figure_kinds[i] == &figure_errors || figure_kinds[i] == &figure_stakes) {
 			continue; /* no key of this sweep has three numbers, nothing is waited for or stops, no path or reading is recorded */
 		}
 		snprintf(name, sizeof(name), "%s.svg", figure_kinds[i]->name);

@@ -202,8 +202,8 @@ TEST(new_common_keys_yield)
 	expect("find $PREFIX/include -name '*.h' | xargs cat | tr -d '\\n' | sed 's/PARAM([A-Z_]*, \"/\\n/g' | sed 1d | "
 		   "grep -v PARAM_YIELDS | cut -d '\"' -f 1 | LC_ALL=C sort -u | xargs echo keys:",
 		0,
-		"keys: arrivals batch before client_timeout clients confidence conflict count deadline epoch faulty fraction from "
-		"highest identities lasts lowest nodes norm outstanding planted queue quorum ramp reply_quorum reports s seal "
+		"keys: arrivals batch before client_timeout clients confidence conflict count deadline epoch every faulty fraction from "
+		"highest identities lasts lowest members minimum nodes norm outstanding planted queue quorum ramp reply_quorum reports s seal "
 		"signatures size tick tolerance until validation within write_delay\n");
 }
 

@@ -103,7 +103,7 @@ class New(unittest.TestCase):
             for name in f"my-{kind}.lua", f"my-{kind}.c":
                 with self.subTest(name):
                     new = self.attempt(f"synod new {name} --kind {kind}")
-                    if "has a template in C" not in new.stderr:
+                    if "have templates in C" not in new.stderr:
                         self.follow(new.stdout)
 
     def test_each_copy_of_a_plugin(self) -> None:

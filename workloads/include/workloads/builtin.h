@@ -11,5 +11,6 @@ extern const struct plugin *const builtin_scorers[];
 extern const struct plugin *const builtin_aggregators[];
 extern const struct plugin *const builtin_monitors[];
 extern const struct plugin *const builtin_rewards[];
+extern const struct plugin *const builtin_memberships[];
 
 #endif
