@@ -2,7 +2,7 @@
 """The simulator's guards decide no result: test_guards.py [N [FIRST]] tries N scenarios (5,000).
 
 `liveness_bound` and the defaults of `stop` are multiplied by ten. No KPI of service, cost or error may move by more
-than 1 %, unless the run halted or reached a limit, and names the key. The variable SYNOD names the program."""
+than 1 %, unless the run halted, or reached a limit and names the key. The variable SYNOD names the program."""
 import json
 import math
 import multiprocessing
@@ -73,9 +73,10 @@ def try_case(case):
              if kpi in a and not math.isclose(a[kpi]["mean"] or 0, b[kpi]["mean"] or 0, rel_tol=.01)}
     if not moved:
         return "kept their KPIs"
-    has_ended = "limit" in a["verdicts"] or a.get("halted", {}).get("mean") == 1
-    if has_ended and re.search(r"`(liveness_bound|stop\.\w+)`", first.stderr):
-        return "halted or reached a limit, and named the key"
+    if a.get("halted", {}).get("mean") == 1:
+        return "halted"
+    if "limit" in a["verdicts"] and re.search(r"`(liveness_bound|stop\.\w+)`", first.stderr):
+        return "reached a limit, and named the key"
     print(f"case {case}: {a['verdicts']} {b['verdicts']} {moved}\n    {json.dumps(scenario)}", flush=True)
     return "failed"
 

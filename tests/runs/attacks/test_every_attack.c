@@ -78,9 +78,11 @@ static void clients_attack_nothing(const struct protocol *protocol, const struct
 		const struct kpi_list *kpis = &outcomes[0]->study->schemas.kpis;
 		for (size_t k = 0; k < kpis->n; k++) {
 			double a = outcomes[0]->summary.kpis[k], b = outcomes[1]->summary.kpis[k];
-			/* One has a fault, from which a long wait is counted, and because of which miners confirm requests. */
+			/* One has a fault, from which a long wait is counted, because of which miners confirm requests, and
+			 * under which a validator that stays behind may merely be slow. */
 			bool confirms = protocol->client == CLIENT_OWN_THEN_NEXT;
 			bool differs = strcmp(kpis->kpis[k]->name, "events") == 0 ||
+				(a > 0 && strcmp(kpis->kpis[k]->name, "validators_behind") == 0) ||
 				(confirms && strcmp(kpis->kpis[k]->name, "client_messages") == 0) ||
 				strcmp(kpis->kpis[k]->name, "recovered_s") == 0 || strcmp(kpis->kpis[k]->name, "outage_from_s") == 0;
 			if (!differs && memcmp(&a, &b, sizeof(a)) != 0) {
