@@ -6,6 +6,7 @@
 #include "clients/transaction_store.h"
 #include "protocols/questions.h"
 #include "watch/watch.h"
+#include "groups/groups.h"
 #include "membership/membership.h"
 
 #include "protocols/external.h"
@@ -47,7 +48,10 @@ void external_answer(struct node *node, transaction_id transaction, uint64_t res
 
 void external_fail(struct node *node, const char *why)
 {
-	const char *invariant = protocol_broken_invariant(own_protocol(lab_of(node)), node);
+	const bool has_groups = lab_of(node)->groups != NULL;
+	const char *invariant = protocol_broken_invariant(
+		has_groups ? groups_protocol_of(node) : own_protocol(lab_of(node)), node);
+	node = node_real(node);
 	if (invariant != NULL) {
 		struct arena *arena = &node->world->arena; /* the texts may be in that of a member set, which ends earlier */
 		watch_violated(

@@ -99,6 +99,7 @@ const struct fact_trait fact_traits[] = {
 	{"weighs by score", "A report is weighted by its score."},
 	{"weighs by confidence", "The weight of a report follows from the standard deviation that it claims."},
 	{"clips to a radius", "An aggregator's parameter `tau` limits the effect of each value, including honest ones."},
+	{"forms groups", "The parameter divides the validators into groups."},
 	{"is a mean",
 		"An aggregator averages all reports. If the workload weights the reports, these weights are passed as "
 		"scores, or `weighted-mean` is used instead if the aggregator ignores scores."},
@@ -179,6 +180,7 @@ const struct fact_trait fact_traits[] = {
 	{"adds retransmission",
 		"A protocol's design assumes reliable links, and its implementation recovers lost messages in a way of its own. The output "
 		"says so if messages are lost at random."},
+	{"only takes turns", "A protocol's leaders follow a fixed schedule, and it never elects one in place of another."},
 	{"votes three times in each view",
 		"A protocol's view takes eight message delays, so a slow leader must leave twice the usual time before the timeout."},
 	{"assumes ordered links",

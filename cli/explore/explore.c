@@ -170,17 +170,22 @@ static void print_lengths(const struct explore_result *result)
 
 static void print_tried(const struct explore_request *request, const struct explore_result *result)
 {
-	bool has_membership = true;
+	bool has_membership = true, has_groups = true;
 	for (size_t i = 0; i < scenario_n_points(request->file); i++) {
 		has_membership &= scenario_point(request->file, i)->membership.plugin != NULL;
+		has_groups &= scenario_point(request->file, i)->layers != NULL;
 	}
 	printf("Each schedule has %u", result->n_validators_min);
 	if (result->n_validators_max > result->n_validators_min) {
 		printf(" to %u", result->n_validators_max);
 	}
 	printf(
-		" validator%s and some of these faults: crashes, pauses, partitions, clock skew, slow CPUs%s, and messages that are lost, delayed, duplicated or reordered.",
-		result->n_validators_max == 1 ? "" : "s", has_membership ? "" : " and disks");
+		" validator%s and some of these faults: crashes, pauses, partitions, %sslow CPUs%s, and messages that are lost, delayed, duplicated or reordered.",
+		result->n_validators_max == 1 ? "" : "s", has_groups ? "" : "clock skew, ",
+		has_membership || has_groups ? "" : " and disks");
+	if (has_groups) {
+		printf(" A group with an attacker counts as a faulty representative.");
+	}
 	if (has_membership) {
 		printf(" The members may change, so the faulty validators stay within the f of the fewest possible members.");
 	}
@@ -216,7 +221,7 @@ static void print_tried(const struct explore_request *request, const struct expl
 	assumptions_print(&result->assumes);
 	if (!result->changes_fields && (request->beyond || result->n_faulty_max > 0)) {
 		puts(
-			"The protocol does not describe its messages, or uses gossip: attackers have not changed individual fields.");
+			"The protocol does not describe its messages, or uses gossip or groups: attackers have not changed individual fields.");
 	}
 }
 

@@ -16,6 +16,7 @@
 #include "lab/trace.h"
 #include "protocols/graph_events.h"
 #include "results/output.h"
+#include "scenarios/groups.h"
 
 #include <errno.h>
 #include <limits.h>
@@ -87,7 +88,7 @@ static struct trace_filter until_broken(const struct shown *shown)
 {
 	return (struct trace_filter){
 		.until_ns = shown->broken_ns == SIM_NEVER ? SIM_NEVER : shown->broken_ns + 1,
-		.protocol = (const void *)scenario_point(shown->file, 0)->protocol.plugin,
+		.protocol = scenario_shown_protocol(scenario_point(shown->file, 0)),
 	};
 }
 

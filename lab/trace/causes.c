@@ -1,4 +1,5 @@
 /* Records, during a run, which event caused each action of a node. */
+#include "groups/groups.h"
 #include "measure/backlog.h"
 #include "base/memory.h"
 #include "clients/item_arrivals.h"
@@ -118,6 +119,9 @@ static enum message_role role_of(const struct paths *paths, const struct message
 	const struct protocol_forgery *forgery = paths->lab->protocol->forgery;
 	if (is_of_worker(paths->lab, message)) {
 		return message->kind == MEMPOOL_ACK || message->kind == MEMPOOL_VOTE ? ROLE_VOTE : ROLE_OTHER;
+	}
+	if (paths->lab->groups != NULL && message->kind >= MESSAGE_PROTOCOL) {
+		return groups_role(paths->lab, message);
 	}
 	return message->kind < MESSAGE_PROTOCOL                   ? ROLE_CLIENT
 		: forgery == NULL || handover_has_kind(message->kind) ? ROLE_OTHER
@@ -240,6 +244,13 @@ void paths_name_timer(struct paths *paths, const struct timer_kind *timer)
 	}
 }
 
+/* NULL: the protocol does not declare it. The table of `groups` has gaps with empty names. */
+static const struct timer_kind *declared_timer(const struct paths *paths, unsigned timer)
+{
+	const struct timer_kind *kind = protocol_timer(paths->lab->protocol, timer);
+	return kind != NULL && *kind->name != '\0' ? kind : NULL;
+}
+
 struct workload_cause paths_present_cause(const struct paths *paths)
 {
 	const bool is_handling = paths->now > 0 && paths->moments[paths->now - 1].at_ns == paths->lab->world.now;
@@ -297,7 +308,7 @@ void paths_add_event(struct paths *paths, const struct trace_event *event)
 		break;
 	case TRACE_TIMER:
 		begin(paths, event, TRIGGER_TIMER)->timer = event->text;
-		paths_name_timer(paths, protocol_timer(paths->lab->protocol, event->timer));
+		paths_name_timer(paths, declared_timer(paths, event->timer));
 		break;
 	case TRACE_SEND:
 		sent(paths, event);

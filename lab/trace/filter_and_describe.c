@@ -5,11 +5,13 @@
 #include "base/list_search.h"
 #include "mempool/mempool.h"
 #include "clients/transaction_store.h"
+#include "groups/groups.h"
 #include "membership/membership.h"
 #include "sim/handover.h"
 
 #include "protocols/graph_events.h"
 #include "protocols/questions.h"
+#include "scenarios/groups.h"
 #include "scenarios/parts.h"
 
 #include <stdarg.h>
@@ -180,21 +182,26 @@ const char *trace_kind_name(const struct trace_run *run, unsigned kind)
 const char trace_client_timeout[] = "client timeout";
 const char mempool_close_timer[] = "mempool delay", mempool_retry_timer[] = "mempool retry";
 
+static bool is_of_mempool(unsigned timer)
+{
+	return timer == MEMPOOL_TIMER_CLOSE || timer == MEMPOOL_TIMER_RETRY;
+}
+
 const char *trace_timer_name(const struct protocol *protocol, unsigned timer)
 {
 	if (timer == NODE_TIMER_CLIENT) {
 		return trace_client_timeout;
 	}
-	if (timer >= MEMPOOL_TIMER_CLOSE) {
+	if (is_of_mempool(timer)) {
 		return timer == MEMPOOL_TIMER_CLOSE ? mempool_close_timer : mempool_retry_timer;
 	}
 	const char *name = protocol_timer_name(protocol, timer);
-	return name == NULL ? "timer" : name;
+	return name == NULL || *name == '\0' ? "timer" : name;
 }
 
 bool trace_is_timeout(const struct protocol *protocol, const struct trace_event *event)
 {
-	if (event->what != TRACE_TIMER || event->timer == NODE_TIMER_CLIENT || event->timer >= MEMPOOL_TIMER_CLOSE) {
+	if (event->what != TRACE_TIMER || event->timer == NODE_TIMER_CLIENT || is_of_mempool(event->timer)) {
 		return false;
 	}
 	const struct timer_kind *kind = protocol_timer(protocol, event->timer);
@@ -212,7 +219,7 @@ bool trace_is_client_timeout(const struct trace_event *event)
 
 const char *trace_protocol_name(const struct scenario *scenario)
 {
-	return part_shown_name(&scenario->protocol);
+	return scenario->layers != NULL ? scenario->layers->both.plugin.name : part_shown_name(&scenario->protocol);
 }
 
 const char *trace_view_word(const struct protocol *protocol)
@@ -390,6 +397,17 @@ transaction_id trace_transaction_of(const struct trace_run *run, const struct tr
 	return requests.n > 0 ? requests.ids[0] : TRANSACTION_NONE;
 }
 
+/* With `groups`, the message's own protocol describes it. */
+static void describe_in_layer(const struct layers *layers, const struct message *message, char *out, size_t size)
+{
+	const struct message own = layers_unwrap(layers, message);
+	if (own.kind == MESSAGE_REQUEST) {
+		groups_describe_entry((transaction_id)own.instance, out, size);
+	} else {
+		describe_fields(layers_protocol_of(layers, message), &own, out, size);
+	}
+}
+
 void trace_describe(const struct trace_run *run, const struct message *message, char *out, size_t size)
 {
 	out[0] = '\0';
@@ -402,6 +420,8 @@ void trace_describe(const struct trace_run *run, const struct message *message, 
 		describe_gossip(run, message, out, size);
 	} else if (message->kind < MESSAGE_PROTOCOL || (run->has_mempool && message->kind == MEMPOOL_SUBMISSION)) {
 		describe_client_message(run, message, out, size);
+	} else if (run->scenario != NULL && run->scenario->layers != NULL) {
+		describe_in_layer(run->scenario->layers, message, out, size);
 	} else if (run->lab != NULL && protocol_is_script(run->protocol)) {
 		char plain[TRACE_NAMED_BYTES];
 		describe_fields(run->protocol, message, plain, sizeof(plain));

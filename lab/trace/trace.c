@@ -13,6 +13,7 @@
 
 #include "protocols/graph_events.h"
 #include "protocols/questions.h"
+#include "scenarios/groups.h"
 #include "workloads/decision_listener.h"
 #include "workloads/outside.h"
 
@@ -398,7 +399,7 @@ const struct decision_listener trace_values = {.step = on_step};
 
 void trace_watch_protocol(struct lab *lab, const struct node *node)
 {
-	const struct protocol *protocol = own_protocol(lab);
+	const struct protocol *protocol = scenario_shown_protocol(lab->scenario);
 	if (lab->trace->sink != NULL && protocol_is_script(protocol)) {
 		protocol_keep_names(node);
 	}
@@ -418,7 +419,7 @@ void trace_start(struct lab *lab, const struct trace_sink *sink, struct paths *p
 		.run =
 			{
 				.scenario = lab->scenario,
-				.protocol = own_protocol(lab),
+				.protocol = scenario_shown_protocol(lab->scenario),
 				.n_validators = lab->world.n_validators,
 				.n_clients = lab->world.n_nodes - lab->world.n_validators,
 				.nodes = lab->world.nodes,

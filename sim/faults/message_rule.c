@@ -4,6 +4,7 @@
 #include "base/list_search.h"
 #include "sim/handover.h"
 #include "sim/mempool.h"
+#include "sim/message_names.h"
 #include "message_field_change.h"
 
 #include <stdlib.h>
@@ -19,10 +20,11 @@
 
 static const struct param params[] = {
 	{PARAM(NAMES, "message", struct fault_rule, message), .fallback = "all",
-		.help = "message types to which the rule applies, or `all`. Use the protocol's own types (see `synod list "
-				"PROTOCOL`), or the client messages request, reply, hint and read. A mempool adds the types "
-				"submission, batch, batch-ack, batch-fetch, batch-copy, primary-header, primary-vote and "
-				"primary-certificate. `membership` adds handover, members, members-query, history-fetch and history"},
+		.help =
+			"message types to which the rule applies, or `all`. Use the protocol's own types (see `synod list "
+			"PROTOCOL`), or the client messages request, reply, hint and read. A mempool adds the types "
+			"submission, batch, batch-ack, batch-fetch, batch-copy, primary-header, primary-vote and "
+			"primary-certificate. `membership` adds handover, members, members-query, history-fetch and history. With `groups`, the protocols' types begin with `upper-` or `group-`. A name that ends with `*`, such as `group-*`, selects all types with that beginning"},
 	FAULT_NODES(struct fault_rule, from, "from_nodes", PARAM_CLIENTS,
 		"senders whose messages the rule matches. List validators or clients (such as `client 0`), or write "
 		"`leader` for the leader at that time. By default, all senders match, including clients"),
@@ -127,6 +129,20 @@ static unsigned kind_of_layer(const char *name)
 	return 0;
 }
 
+/* Returns whether the pattern matches any of the n names. */
+static bool add_matching_kinds(
+	struct fault_rule *rule, const char *pattern, const char *const *names, const unsigned *kinds, size_t n)
+{
+	bool any = false;
+	for (size_t i = 0; i < n; i++) {
+		if (message_name_matches(pattern, names[i])) {
+			add_kind(rule, kinds[i]);
+			any = true;
+		}
+	}
+	return any;
+}
+
 static bool finish_messages(struct fault_rule *rule, const struct shape *shape, const char **param, char error[256])
 {
 	static const char *const client_names[] = {"request", "reply", "hint", "read"};
@@ -155,6 +171,9 @@ static bool finish_messages(struct fault_rule *rule, const struct shape *shape, 
 		}
 		if (i == n && kind_of_layer(name) != 0) {
 			add_kind(rule, kind_of_layer(name));
+			continue;
+		}
+		if (i == n && add_matching_kinds(rule, name, names, kinds, n - 1)) {
 			continue;
 		}
 		if (i == n) {

@@ -29,6 +29,8 @@ static const struct {
 	{NULL, "interval", "200 ms"},
 	{NULL, "slots", "4"},
 	{"aggregators", "faulty", "1"},
+	{"groupings", "count", "2"},
+	{"groupings", "protocol", "raft"},
 	{"attacks", "steps", "1"},
 	{"attacks", "count", "2"},
 	{"attacks", "feature", "ln_density"},

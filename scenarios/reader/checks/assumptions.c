@@ -28,7 +28,7 @@ static void resolve_all(struct scenario *scenario, const struct protocol_traits 
 	}
 	resolve(&assumes->reliable_links, is_synchronous || plugin_declares(protocol, "assumes reliable links"));
 	resolve(&assumes->ordered_links, plugin_declares(protocol, "assumes ordered links"));
-	resolve(&scenario->promises.totality, plugin_declares(protocol, "promises totality"));
+	resolve(&scenario->promises.totality, plugin_declares(protocol, "promises totality") && scenario->layers == NULL);
 }
 
 /* The key of an assumption that the fault cannot obey; NULL: there is none. */

@@ -382,8 +382,8 @@ static void lint_attacks(const struct lint_run *run, const struct tree *root)
 			note(run, name.text, place,
 				"%s: no validator attacks: %g of %u rounds to 0. Raise the fraction, or use `count`", name.text,
 				common->fraction, n);
-		} else if (attack_on_nodes(attack) && protocol->byzantine && n_faulty == 0 && common->fraction != 0 &&
-			common->count != 0) {
+		} else if (attack_on_nodes(attack) && protocol->byzantine && n_faulty == 0 && scenario->layers == NULL &&
+			common->fraction != 0 && common->count != 0) {
 			uint32_t fewest = fewest_with_faulty(protocol, scenario->protocol.settings);
 			char more[60] = "a single faulty validator has too much voting power";
 			if (fewest > 0) {

@@ -178,13 +178,16 @@ static bool runs_protocol(const struct scenario *scenario)
 
 bool voters_would_fit(const struct scenario *scenario)
 {
-	return scenario->n_voters == 0 && scenario->membership.plugin == NULL && runs_protocol(scenario) &&
-		items_of((const void *)scenario->workload.plugin) != NULL && check_parts(NULL, NULL, scenario) &&
-		check_attacks(NULL, NULL, scenario);
+	return scenario->n_voters == 0 && scenario->membership.plugin == NULL && scenario->groups.plugin == NULL &&
+		runs_protocol(scenario) && items_of((const void *)scenario->workload.plugin) != NULL &&
+		check_parts(NULL, NULL, scenario) && check_attacks(NULL, NULL, scenario);
 }
 
 bool finish_protocol(struct reader *reader, const struct tree *root, struct scenario *scenario, bool others_are_good)
 {
+	if (scenario->groups.plugin != NULL) {
+		return finish_groups(reader, root, scenario, others_are_good);
+	}
 	const uint32_t n = reader->n_validators, m = scenario_n_voters(scenario);
 	const bool are_fixed = m < n && scenario->membership.plugin == NULL && runs_protocol(scenario) && others_are_good;
 	bool good = !are_fixed || check_parts(reader, root, scenario);

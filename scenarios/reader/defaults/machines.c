@@ -7,6 +7,7 @@
 
 #include "base/param_kind.h"
 #include "protocols/questions.h"
+#include "scenarios/groups.h"
 #include "scenarios/machines.h"
 
 #include <math.h>
@@ -261,7 +262,7 @@ bool finish_machine(struct reader *reader, const struct tree *root, struct scena
 		return good;
 	}
 	const bool macs = protocol->macs != NULL && protocol->macs(settings);
-	if (tree_at(root, "node.crypto") == NULL && protocol->byzantine) {
+	if (tree_at(root, "node.crypto") == NULL && (protocol->byzantine || scenario_groups_sign(scenario))) {
 		scenario->crypto = protocol_traits_of(&scenario->protocol).aggregates ? CRYPTO_BLS12_381 : CRYPTO_ED25519;
 	}
 	if (!states_cores &&

@@ -16,6 +16,7 @@
 #include "machines.h"
 #include "point.h"
 
+#include "scenarios/groups.h"
 #include "protocols/questions.h"
 #include "base/param_kind.h"
 #include "base/time_order.h"
@@ -75,7 +76,8 @@ bool finish_crypto(struct reader *reader, const struct tree *root, struct scenar
 static int64_t auto_signature_bytes(const struct scenario *scenario, const struct protocol *protocol)
 {
 	const bool asks = protocol->signing == SIGNING_ADDED || protocol->signing == SIGNING_INCLUDED;
-	const bool signs = protocol->byzantine || scenario->node.sign_ns > 0 || scenario->node.verify_ns > 0;
+	const bool signs = protocol->byzantine || scenario_groups_sign(scenario) || scenario->node.sign_ns > 0 ||
+		scenario->node.verify_ns > 0;
 	if (!asks || !signs) {
 		return 0;
 	}

@@ -1,0 +1,140 @@
+/* The state that the files of lab/groups/ share. All of it is in the world's arena. */
+#ifndef LAB_GROUPS_GROUPS_INNER_H
+#define LAB_GROUPS_GROUPS_INNER_H
+
+#include "groups.h"
+
+#include "scenarios/groups.h"
+
+/* A flag of a client's request: it has timed out, and the request is meant for the group instead of the upper protocol. */
+#define REQUEST_OVERDUE (1 << 8)
+
+/* The transactions of a group's protocol have the numbers ENTRY_SORTS * k + sort. */
+enum entry_sort {
+	ENTRY_DECISION, /* instance k of the upper protocol */
+	ENTRY_FORGED,   /* the same with other content, which only members without certificates accept */
+	ENTRY_PROBE,    /* the group's k-th probe, counted from 0 */
+	ENTRY_SORTS
+};
+
+static inline transaction_id entry_of(uint64_t k, enum entry_sort sort)
+{
+	assert(k < TRANSACTION_NONE / ENTRY_SORTS);
+	return (transaction_id)(ENTRY_SORTS * k + sort);
+}
+
+/* A bit for each number, since the numbers are dense. */
+struct number_set {
+	uint64_t *words;
+	size_t capacity;
+};
+
+static inline bool number_set_has(const struct number_set *set, uint64_t i)
+{
+	return i / 64 < set->capacity && (set->words[i / 64] >> i % 64 & 1) != 0;
+}
+
+struct decision {
+	const struct batch *batch;
+	uint64_t view;
+};
+
+/* What moves with the upper seat, besides the state of its protocol. */
+struct mandate {
+	struct decision *decisions; /* by instance, from 1 */
+	size_t capacity;
+	uint64_t n_decisions, n_submitted;
+	struct number_set decided; /* transactions */
+	sim_time quiet_until_ns;   /* the representative does not repeat its entries before this time */
+};
+
+struct group {
+	struct seating seating;
+	struct mandate mandate;
+	uint32_t quorum, reply_quorum;
+	uint32_t probes_per_test;
+	uint64_t leader_height, leader_view; /* of the latest election */
+	uint32_t elected;                    /* its winner, until it has executed an instance; then NODE_NONE */
+	uint32_t successor;                  /* takes the upper seat after its present handler; NODE_NONE: nobody */
+};
+
+struct group_member {
+	struct group *group;
+	struct node *seat;         /* in its group */
+	struct number_set ordered; /* entries */
+	uint32_t n_probes;         /* that it has seen ordered */
+	uint32_t known_leader;     /* of the upper protocol, as its gateway was last told */
+	bool owes_probe;           /* it submits the next probe after its present handler */
+	bool has_represented;
+};
+
+enum layer { LAYER_UPPER, LAYER_INNER, LAYERS };
+
+struct groups {
+	const struct layers *layers;
+	struct protocol of_validators; /* lab->protocol */
+	struct host_ops below;
+	struct seating representatives;
+	struct group *list;
+	struct group_member *members; /* by validator */
+	struct protocol_forgery forgeries[LAYERS];
+	unverified_in unverified[LAYERS]; /* NULL: receivers verify all that a message shows */
+	uint32_t quorum;                  /* of representatives */
+	uint32_t n_replying;              /* groups */
+	uint32_t n_signatures;            /* in a certificate; 0: members take their representative's word */
+	bool aggregates;                  /* these signatures are aggregated into one */
+};
+
+static inline struct groups *groups_of(const struct node *node)
+{
+	return lab_of(node)->groups;
+}
+
+/* It takes a validator or one of its seats. */
+static inline struct group_member *member_of(const struct node *node)
+{
+	return &groups_of(node)->members[node_real(node)->id];
+}
+
+static inline uint32_t group_index(const struct groups *groups, uint32_t validator)
+{
+	return (uint32_t)(groups->members[validator].group - groups->list);
+}
+
+/* The upper seat of the validator's group. */
+static inline struct node *upper_seat(const struct node *node)
+{
+	return &groups_of(node)->representatives.seats[group_index(groups_of(node), node->id)];
+}
+
+static inline bool represents(const struct node *node)
+{
+	return groups_of(node)->representatives.seat_of[node->id] != NODE_NONE;
+}
+
+static inline bool is_inner_seat(const struct node *node)
+{
+	return node->seating != NULL && node->seating->kind_offset != 0;
+}
+
+/* Updates the seat before its protocol runs. A seat that an attacker has held stays faulty, since it keeps its state. */
+static inline struct node *ready_seat(struct node *seat)
+{
+	const struct node *holder = node_real(seat);
+	seat->byzantine |= holder->byzantine;
+	seat->traffic->bytes_sent = holder->traffic->bytes_sent;
+	return seat;
+}
+
+/* entries.c: puts the functions that take the reports and questions of seats in front of `ops`. */
+void entries_route(struct host_ops *ops);
+uint32_t entry_bytes(const struct node *seat, transaction_id entry);
+
+/* handlers.c: fills in `of_validators`. */
+void handlers_wrap(struct groups *groups);
+void handlers_upper_timer(struct node *seat, unsigned timer);
+
+/* group_forgeries.c: fills in `forgeries`. */
+void group_forgeries_wrap(struct groups *groups);
+
+#endif
