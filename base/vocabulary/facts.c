@@ -469,6 +469,29 @@ static void visit_text(const char *text, const struct plugin_value *value, const
 	}
 }
 
+/* These traits describe an aggregator's result. They do not hold for an aggregator that only contains it: the median of
+ * medians, for example, tolerates far fewer attackers than half of the reports. */
+static bool is_about_result(const char *phrase)
+{
+	static const char *const beginnings[] = {"tolerates ", "has breakdown point ", "is a mean", "is monotone",
+		"is the median of single numbers", "treats each number alone", "stays within the honest range",
+		"removes nothing", "serves approximate agreement", "takes gaps in vectors", "votes on each row of classes"};
+	for (size_t i = 0; i < sizeof(beginnings) / sizeof(beginnings[0]); i++) {
+		if (text_after(phrase, beginnings[i]) != NULL) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void visit_inner_fact(void *context, const struct plugin *owner, const struct fact *fact)
+{
+	const struct fact_visitor *outer = context;
+	if (!is_about_result(fact->phrase)) {
+		outer->visit(outer->context, owner, fact);
+	}
+}
+
 void facts_visit(const struct plugin_value *value, const struct fact_visitor *visitor)
 {
 	if (value->plugin == NULL) {
@@ -483,7 +506,8 @@ void facts_visit(const struct plugin_value *value, const struct fact_visitor *vi
 		const void *at = (const char *)value->settings + param->offset;
 		const struct plugin_list *list = at;
 		if (param->kind == PARAM_PLUGIN) {
-			facts_visit(at, visitor);
+			struct fact_visitor outer = *visitor;
+			facts_visit(at, &(struct fact_visitor){visit_inner_fact, &outer, visitor->wanted});
 		}
 		for (size_t i = 0; param->kind == PARAM_PLUGINS && i < list->n; i++) {
 			facts_visit(&list->values[i], visitor);

@@ -29,6 +29,7 @@ static const struct {
 	{NULL, "interval", "200 ms"},
 	{NULL, "slots", "4"},
 	{"aggregators", "faulty", "1"},
+	{"aggregators", "count", "3"},
 	{"groupings", "count", "2"},
 	{"groupings", "protocol", "raft"},
 	{"attacks", "steps", "1"},

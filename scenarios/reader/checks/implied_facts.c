@@ -177,11 +177,27 @@ static void of_scorer(const struct asking *asking)
 	of_script(asking);
 }
 
+/* An aggregator that consists of others takes classes if all of them do. */
+static bool takes_classes(const struct plugin_value *aggregator)
+{
+	bool has_levels = false, all_take = true;
+	for (const struct param *param = aggregator->plugin->params; param != NULL && param->name != NULL; param++) {
+		if (param->registry == &aggregator_registry && aggregator->settings != NULL) {
+			const struct plugin_value *level = (const void *)((const char *)aggregator->settings + param->offset);
+			has_levels = true;
+			all_take = all_take && (level->plugin == NULL || takes_classes(level));
+		}
+	}
+	if (has_levels) {
+		return all_take;
+	}
+	return aggregator->plugin->from_file != NULL || plugin_declares(aggregator, "takes classes");
+}
+
 static void of_aggregator(const struct asking *asking)
 {
-	bool takes_classes = asking->value->plugin->from_file != NULL || plugin_declares(asking->value, "takes classes");
 	imply(asking, true, "needs predictions");
-	imply(asking, !takes_classes, "needs numbers");
+	imply(asking, !takes_classes(asking->value), "needs numbers");
 	of_script(asking);
 }
 
