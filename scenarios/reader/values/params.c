@@ -667,15 +667,11 @@ bool finish_plugin(struct reader *reader, const struct plugin_value *value, cons
 		const struct key_path below = {path, param->name, 0};
 		const struct tree *inner = tree_get(tree, param->name);
 		own.baseline |= is_swept(reader, inner);
+		if (param->registry == &aggregator_registry) {
+			continue; /* the outer aggregator completes it, since only this one knows how many rows it gets */
+		}
 		if (param->kind == PARAM_PLUGIN) {
-			struct aggregator_common *level = param->registry == &aggregator_registry
-				? ((struct plugin_value *)at)->settings
-				: NULL;
-			const bool counts_own_rows = level != NULL && level->n_faulty == PARAM_AUTO_VALUE;
 			good &= finish_plugin(reader, at, inner, place, shape, &below);
-			if (counts_own_rows) { /* an aggregator within another one gets only some of the rows */
-				level->n_faulty = PARAM_AUTO_VALUE;
-			}
 		} else if (param->kind == PARAM_PLUGINS) {
 			const struct plugin_list *list = at;
 			for (size_t i = 0; i < list->n; i++) {
