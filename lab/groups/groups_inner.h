@@ -81,6 +81,7 @@ struct groups {
 	unverified_in unverified[LAYERS]; /* NULL: receivers verify all that a message shows */
 	uint32_t quorum;                  /* of representatives */
 	uint32_t n_replying;              /* groups */
+	uint32_t n_fewest;                /* no smaller set of validators is a quorum */
 	uint32_t n_signatures;            /* in a certificate; 0: members take their representative's word */
 	bool aggregates;                  /* these signatures are aggregated into one */
 };

@@ -110,6 +110,12 @@ static void settle(struct node *node)
 	}
 }
 
+static inline bool has_work(const struct group_member *member, uint32_t id)
+{
+	const struct group *group = member->group;
+	return group->successor == id || group->mandate.n_submitted < group->mandate.n_decisions || member->owes_probe;
+}
+
 /* --- Messages --- */
 
 /* Writes the message as the receiver's seat knows it, and returns this seat. NULL: the message is for no seat of the node. */
@@ -142,7 +148,7 @@ static void receive_overdue(struct node *node)
 	}
 }
 
-static void receive(struct node *node, const struct message *message)
+static __attribute__((noinline)) void receive_other(struct node *node, const struct message *message)
 {
 	const bool is_request = message->kind == MESSAGE_REQUEST;
 	struct message own;
@@ -159,7 +165,28 @@ static void receive(struct node *node, const struct message *message)
 			node_log(node, "no seat in the layer of this message -> ignore it");
 		}
 	}
-	settle(node);
+}
+
+/* Nearly all messages are those of a group's protocol to honest validators, so these take a short path. */
+static void receive(struct node *node, const struct message *message)
+{
+	const struct groups *groups = groups_of(node);
+	const struct group_member *member = &groups->members[node->id];
+	const unsigned offset = groups->layers->kind_offset;
+	if (message->kind >= MESSAGE_PROTOCOL + offset && !node->byzantine) {
+		const uint32_t from = member->group->seating.seat_of[message->from];
+		struct message own = *message;
+		own.kind = (uint8_t)(message->kind - offset);
+		own.from = from & (SIM_NODES_MAX - 1);
+		if (from != NODE_NONE) {
+			groups->layers->inner->receive(member->seat, &own);
+		}
+	} else {
+		receive_other(node, message);
+	}
+	if (has_work(member, node->id)) {
+		settle(node);
+	}
 }
 
 /* Members check the certificate of a decision instead of the signatures of its requests. */
