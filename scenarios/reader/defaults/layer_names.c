@@ -2,6 +2,7 @@
  * name begins with its layer. The tables are in the arena of the scenario's file. */
 #include "point.h"
 
+#include "protocols/questions.h"
 #include "scenarios/groups.h"
 #include "scenarios/parts.h"
 
@@ -76,6 +77,8 @@ static const struct protocol_words *words_of(struct arena *arena, const struct l
 	}
 	for (unsigned i = 0; i < NODE_TIMERS; i++) {
 		timers[i] = timer_of(arena, "group ", layers->inner, i);
+		/* Heartbeats go on in all groups while a request waits for anything else. */
+		timers[i].only_ticks |= timers[i].key != NULL && strcmp(timers[i].key, PROTOCOL_KEY_HEARTBEAT) == 0;
 		timers[i].key = keys_inside(arena, timers[i].key);
 		timers[UPPER_TIMERS + i] = timer_of(arena, "upper ", layers->upper, i);
 	}
