@@ -48,9 +48,8 @@ void external_answer(struct node *node, transaction_id transaction, uint64_t res
 
 void external_fail(struct node *node, const char *why)
 {
-	const bool has_groups = lab_of(node)->groups != NULL;
 	const char *invariant = protocol_broken_invariant(
-		has_groups ? groups_protocol_of(node) : own_protocol(lab_of(node)), node);
+		has_groups(lab_of(node)) ? groups_protocol_of(node) : own_protocol(lab_of(node)), node);
 	node = node_real(node);
 	if (invariant != NULL) {
 		struct arena *arena = &node->world->arena; /* the texts may be in that of a member set, which ends earlier */

@@ -9,14 +9,15 @@ struct node *groups_seat(const struct node *node, const struct message *message)
 
 enum message_role groups_role(const struct lab *lab, const struct message *message)
 {
-	const struct protocol_forgery *forgery = layers_protocol_of(lab->groups->layers, message)->forgery;
-	const struct message own = layers_unwrap(lab->groups->layers, message);
+	const struct protocol_forgery *forgery = layers_protocol_of(groups_in(lab)->layers, message)->forgery;
+	const struct message own = layers_unwrap(groups_in(lab)->layers, message);
 	return forgery == NULL || own.kind < MESSAGE_PROTOCOL ? ROLE_OTHER : forgery->role(&own);
 }
 
 const struct protocol_forgery *groups_forgery(const struct lab *lab, const struct message *message)
 {
-	return &lab->groups->forgeries[layers_is_inner(lab->groups->layers, message->kind) ? LAYER_INNER : LAYER_UPPER];
+	return &groups_in(lab)
+				->forgeries[layers_is_inner(groups_in(lab)->layers, message->kind) ? LAYER_INNER : LAYER_UPPER];
 }
 
 /* Only a representative can invent a decision, and only if its members check no certificate. Other attackers can reorder the

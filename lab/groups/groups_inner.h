@@ -71,8 +71,8 @@ struct group_member {
 enum layer { LAYER_UPPER, LAYER_INNER, LAYERS };
 
 struct groups {
+	struct protocol of_validators; /* first, so that lab->protocol leads here */
 	const struct layers *layers;
-	struct protocol of_validators; /* lab->protocol */
 	struct host_ops below;
 	struct seating representatives;
 	struct group *list;
@@ -86,9 +86,14 @@ struct groups {
 	bool aggregates;                  /* these signatures are aggregated into one */
 };
 
+static inline struct groups *groups_in(const struct lab *lab)
+{
+	return (struct groups *)(uintptr_t)lab->protocol;
+}
+
 static inline struct groups *groups_of(const struct node *node)
 {
-	return lab_of(node)->groups;
+	return groups_in(lab_of(node));
 }
 
 /* It takes a validator or one of its seats. */

@@ -120,7 +120,7 @@ static enum message_role role_of(const struct paths *paths, const struct message
 	if (is_of_worker(paths->lab, message)) {
 		return message->kind == MEMPOOL_ACK || message->kind == MEMPOOL_VOTE ? ROLE_VOTE : ROLE_OTHER;
 	}
-	if (paths->lab->groups != NULL && message->kind >= MESSAGE_PROTOCOL) {
+	if (has_groups(paths->lab) && message->kind >= MESSAGE_PROTOCOL) {
 		return groups_role(paths->lab, message);
 	}
 	return message->kind < MESSAGE_PROTOCOL                   ? ROLE_CLIENT
