@@ -45,10 +45,10 @@ def obeys(rng, aggregator, vector):
 def main():
     listed = json.loads(subprocess.check_output([os.environ["SYNOD"], "list", "aggregators", "--json"]))["aggregators"]
     # The first two are the user's own, the next two need gradients or classes, and `yuma` gives shares without a unit.
-    others = ("lua", "external", "fltrust", "dawid-skene", "yuma", "bulyan")
+    others = ("lua", "external", "fltrust", "dawid-skene", "yuma", "bulyan", "grouped")
     kinds = [entry["name"] for entry in listed if entry["name"] not in others]
     rules = [({"kind": kind}, {"vector": 3} if kind == "foolsgold" else {}) for kind in kinds]
-    rules += [({"kind": "bulyan", "faulty": 2}, {})]
+    rules += [({"kind": "bulyan", "faulty": 2}, {}), ({"kind": "grouped", "count": 3}, {})]
     rules += [({"kind": "mean", "before": step}, {}) for step in ("nnm", "bucketing", "clipping", "arc")]
     results = [obeys(random.Random(case), *rule) for case in cases(10) for rule in rules]
     print(f"{sum(results)} of {len(results)} cases keep their relative error.")

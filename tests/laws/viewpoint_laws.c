@@ -281,6 +281,9 @@ enum ruling law_of_numbers(struct attempt *attempt)
 	if (declares(attempt, "remembers items") || scorer_remembers(attempt)) {
 		return discard(attempt, "a part remembers items, so that repeated items differ");
 	}
+	if (declares(attempt, "forms groups")) {
+		return discard(attempt, "the numbers of the validators decide their groups");
+	}
 	struct source old[SOURCES_MAX];
 	memcpy(old, example->sources, sizeof(old));
 	do {

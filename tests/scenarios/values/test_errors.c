@@ -330,7 +330,7 @@ static const struct mistake mistakes[] = {
 	{"validators: 4\nprotocol: {kind: pbft, bach: 8}\nworkload: requests", "2:24",
 		"unknown key `protocol.bach` for pbft: did you mean `batch`?"},
 	{"validators: 4\nprotocol: {kind: none, batch: 8}\nworkload: requests", "2:24",
-		"unknown key `protocol.batch` for none: it belongs under protocol (raft, pbft), submit"},
+		"unknown key `protocol.batch` for none: it belongs under protocol (raft, pbft), groups.protocol (raft, pbft), submit"},
 	{REQUESTS "view_timeout: 1 s", "4:1", "unknown key `view_timeout`: it belongs under protocol (pbft)"},
 	{REQUESTS "protocl: {epsilon: 0.1}", "4:1", "unknown key `protocl`: did you mean `protocol`?"},
 	{REQUESTS "epsilon: 0.1", "4:1", "unknown key `epsilon`: it belongs under attacks (gradient)"},
