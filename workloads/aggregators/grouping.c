@@ -5,6 +5,7 @@
 #include "base/param_refuse.h"
 
 #include <assert.h>
+#include <inttypes.h>
 #include <stdlib.h>
 
 static bool check_members(const struct node_groups *lists, uint32_t n, const char **param, char error[256])
@@ -41,7 +42,7 @@ bool grouping_check(const struct grouping *grouping, uint32_t n, const char **pa
 	}
 	if (grouping->count > n || grouping->size > n) {
 		return param_refuse(grouping->count > 0 ? "count" : "size", param, error,
-			"must be at most the number of validators, %u, got %lld", n, (long long)(grouping->count + grouping->size));
+			"must be at most the number of validators, %u, got %" PRId64, n, grouping->count + grouping->size);
 	}
 	return grouping->members.n == 0 || check_members(&grouping->members, n, param, error);
 }
