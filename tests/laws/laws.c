@@ -48,6 +48,7 @@ static enum ruling places(struct attempt *attempt)
 		put_attack_on_reports(attempt);
 	}
 	if (!checks_before(attempt) || declares(attempt, "depends on chance") || depends_on_order(attempt) ||
+		declares(attempt, "forms groups") ||
 		(example_has_classes(example) && declares(attempt, "depends on the order of classes"))) {
 		return LAW_IRRELEVANT;
 	}
