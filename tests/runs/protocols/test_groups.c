@@ -118,13 +118,26 @@ TEST(one_representative_crashes)
 	}
 }
 
-/* The members wait for an entry that only their live representative has. */
-TEST(lost_entries_are_repeated)
+/* The representatives crash just after their turn. With one probe for each of the client's timeouts, their next turn would
+ * come after eleven timeouts of at least 2 s. */
+TEST(one_test_reaches_the_turn_of_the_representative)
 {
-	assert_run(run_text("validators: 16\nprotocol: pbft\ngroups: {count: 4, protocol: tendermint}\n"
-						"workload: requests\nstop: {items: 3}\n"
-						"faults: [{kind: rule, message: group-entry, action: drop, until: 500 ms}]\n"),
-		"completed", "decided = 3");
+	assert_run(run_text("validators: 48\nprotocol: pbft\ngroups: {count: 4, protocol: tendermint}\n"
+						"workload: {kind: requests, client_timeout: 2 s}\nstop: {items: 2}\n"
+						"faults: [{kind: crash, nodes: [0, 1, 2, 3], from: 85 ms}]\nnetwork: {latency: 10 ms}\n"),
+		"completed", "latency_max_s > 2, latency_max_s < 11");
+}
+
+/* A primary of PBFT sends no entry to its backups, unless it repeats one as a client would. */
+TEST(entries_are_repeated_while_a_client_waits)
+{
+	char *text = text_of("validators: 16\nprotocol: pbft\ngroups: {count: 4, protocol: pbft}\n"
+						 "workload: {kind: requests, client_timeout: 300 ms}\nstop: {items: 1}\n"
+						 "faults: [{kind: rule, message: group-*, action: drop, until: 400 ms}]\n",
+		&everything);
+	assert_says(text, "group-entry to v4: decision 1");
+	assert_says(text, "completed");
+	free(text);
 }
 
 static struct outcome *run_equivocation(const char *groups, const char *nodes)
