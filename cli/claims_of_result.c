@@ -38,7 +38,6 @@ static int print_claims(
 	if (results_header(results)->shard != NULL) {
 		claims_withhold(&claims);
 	}
-	claims_name_defaults(&claims, frame, results_header(results)->note_records);
 	if (request->json) {
 		struct json json = {stdout, false};
 		json_begin(&json, NULL, '{');

@@ -89,7 +89,6 @@ void summary_print_json(const struct summary *summary, FILE *out)
 		limit_table_print(summary->cells->frame, &json, out);
 	}
 	struct claims claims = summary_claims(summary);
-	summary_name_defaults(summary, &claims);
 	if (claims.n > 0) {
 		claims_json(&claims, &json);
 	}

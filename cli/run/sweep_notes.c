@@ -2,6 +2,8 @@
 
 #include "advice/advice.h"
 #include "analysis/compare.h"
+#include "analysis/pivot.h"
+#include "analysis/setup.h"
 #include "base/memory.h"
 #include "base/text_wrap.h"
 #include "lab/point_settings.h"
@@ -164,19 +166,32 @@ bool notes_of_result(const char *path, struct note_list *notes)
 	return is_known;
 }
 
+static void print_setup(const struct compare_request *request, struct results_file *results, FILE *out)
+{
+	struct results_error error;
+	const struct table_schema *schema;
+	const struct block *runs = results_table(results, TABLE_RUNS, &schema, &error);
+	if (runs == NULL || !frame_fits(schema)) {
+		return;
+	}
+	struct frame *frame = frame_create(schema, runs, results_settings(results));
+	bool *selected = memory_zeroed(runs->n_rows, sizeof(*selected));
+	const bool has_selection = frame_select(frame, request->where, request->n_where, selected, &error);
+	struct setup setup = setup_of(frame, has_selection ? selected : NULL);
+	fputs(setup.n > 0 ? "\n" : "", out);
+	setup_print(&setup, out);
+	setup_finish(&setup);
+	free(selected);
+	frame_destroy(frame);
+}
+
 void print_comparison_notes(const struct compare_request *request, FILE *out)
 {
 	struct results_error error;
 	struct results_file *results = results_open(request->paths[0], &error);
 	struct note_list notes = {0};
-	if (results != NULL && results_header(results)->settings != NULL) {
-		advice_on_comparison(request, results, results_settings(results), &notes);
-	} else if (results != NULL) {
-		struct scenario_file *file = read_scenario_again(request->paths[0], results);
-		struct point_settings *traits = file == NULL ? NULL : settings_of_scenario(file, SETTINGS_FOR_SUMMARY);
-		advice_on_comparison(request, results, traits, &notes);
-		settings_destroy(traits);
-		scenario_close(file);
+	if (results != NULL && settings_vary(results_settings(results), "traits.name")) {
+		print_setup(request, results, out);
 	}
 	if (results != NULL) {
 		module_notes_keep(results_header(results));

@@ -33,7 +33,8 @@ bool print_summary_of_result(
 bool notes_of_result(const char *path, struct note_list *notes);
 
 struct compare_request;
-/* Prints the notes on settings that decide a comparison in the request's first file, and on its modules. */
+/* Prints the notes on the modules of the request's first file. If it has several protocols, its setup comes first, because
+ * their own batches and timeouts can decide a comparison. */
 void print_comparison_notes(const struct compare_request *request, FILE *out);
 
 #endif

@@ -52,14 +52,6 @@ TEST(a_slow_primary_stays_below_the_timeout_of_each_chained_protocol)
 		0, "8\n");
 }
 
-TEST(a_busy_cpu_with_one_client_is_not_called_the_capacity)
-{
-	write_file("t.yaml",
-		"validators: 7\nprotocol: pbft\nworkload: requests\nnode: {receive: 10 ms}\nnetwork: {latency: 1 ms}\nstop: {items: 100}\n");
-	expect("$SYNOD run t.yaml", 0, "More clients may still raise the throughput");
-	expect("$SYNOD run t.yaml --set protocol.batch=1 | grep 'More clients'", 1, NULL);
-}
-
 /* The values of another attack beat the shifts within the default `reach`, although the mean has no worst error. */
 TEST(the_reach_of_an_adaptive_attack_limits_the_mean_but_not_the_median)
 {

@@ -316,18 +316,3 @@ TEST(a_chosen_kpi_without_values_is_explained)
 	expect(RUN "--kpi gas", 0,
 		"no run has a value of `gas`, so check whether this KPI applies to your scenario. Its definition is: total gas used by the ordered transactions, if `costs.block_gas`");
 }
-
-/* The table dilutes an attack that acts in a part of the run. */
-TEST(says_how_long_attacks_acted)
-{
-	write_file("brief.yaml",
-		"validators: 4\nprotocol: raft\nstop: {time: 4 s}\npredictor: oracle\n"
-		"workload: {kind: dimweight, arrivals: {kind: poisson, rate: 20 /s}}\n");
-#define ATTACKED "$SYNOD run brief.yaml -q --set "
-	expect(ATTACKED "'attacks=[{kind: sign-flip, nodes: [1], from: 1 s, until: 2 s}]'", 0,
-		"attacks.0 was active for only 25 % of the run (from 1 s to 2 s of 4 s)");
-	expect(ATTACKED "'attacks=[{kind: sign-flip, nodes: [1], until: 400 ms}]' --set 'stop={time: 100 s}'", 0,
-		"attacks.0 was active for only 0.4 % of the run");
-	expect(ATTACKED "'attacks=[{kind: sign-flip, nodes: [1]}]' | grep -c 'was active for'", 1, "0");
-#undef ATTACKED
-}

@@ -80,11 +80,10 @@ TEST(large_signatures_get_a_caution_if_they_are_aggregated)
 #define SLOW_SOURCES "--set 'predictor={kind: oracle, cost: 10 ms}' --set node.like.others.slowdown=5"
 #define SLOW_LINK "--set 'node.like.first={kind: laptop, bandwidth: 500 kbit/s}'"
 
-TEST(notes_and_why_name_the_machine_that_limits)
+TEST(notes_name_the_validator_that_limits_and_why_names_its_machine)
 {
-	expect(RUN SLOW_SOURCES ONE_LINE, 0,
-		"the CPUs limit the throughput: the one at validator 4, a board that does not vote,");
-	expect(RUN SLOW_LINK ONE_LINE, 0, "interfaces limit the throughput: the one at validator 0, a laptop that votes,");
+	expect(RUN SLOW_SOURCES ONE_LINE, 0, "the CPUs limit the throughput: the one at validator 4 is");
+	expect(RUN SLOW_LINK ONE_LINE, 0, "interfaces limit the throughput: the one at validator 0 is");
 	expect("$SYNOD why s.yaml " SLOW_SOURCES, 0, "the CPU of validator 4, a board that does not vote, limits the");
 	expect("$SYNOD why s.yaml " SLOW_LINK, 0, "the network interface of validator 0, a laptop that votes, limits");
 	expect("$SYNOD why s.yaml", 0, "  v0 is a server that votes\n");

@@ -53,12 +53,6 @@ TEST(drawn_links_make_every_run_random)
 	says("-j 1", "\n" RANDOM, EXACT);
 }
 
-TEST(a_model_that_misses_classes_is_called_unstable)
-{
-	write_file("s.yaml", TRAINING "aggregator: krum\nsweep: {workload.shards: [equal, dirichlet]}\n");
-	says("--set workload.rounds=100", "\nworkload.shards dirichlet: the model has learned only some classes", EXACT);
-}
-
 TEST(a_request_in_flight_is_no_unfinished_work)
 {
 	write_file("s.yaml",
@@ -73,8 +67,8 @@ TEST(a_stall_is_reported_once_and_by_its_row)
 		"validators: 7\nworkload: requests\nstop: {arrivals: 30 s}\nfaults: [{kind: crash, nodes: [4, 5, 6], from: 1 s}]\n"
 		"sweep: {protocol: [raft, pbft]}\n");
 	says("-o s.h5 --force", "\npbft (--run 1) is stalled: after 1 s", "runs is stalled");
-	expect("grep -c 'too good' said", 0, "1\n");
-	expect("cat said", 0, "so the table hides them there. The median `latency_p50_all_s`");
+	expect("grep -c 'unanswered at the end' said", 0, "1\n");
+	expect("cat said", 0, "For a median that includes them, use the KPI `latency_p50_all_s`");
 	expect("$SYNOD show s.h5 --summary", 0, "\npbft (--run 1) is stalled");
 	expect("$SYNOD run s.yaml -q >table", 0, "1 of 2 runs is stalled; the first is pbft (--run 1): after 1 s");
 	says("--strict", "1 of 2 runs is stalled", "no value");
@@ -119,17 +113,6 @@ TEST(notes_on_training_advise_only_what_fits)
 
 ALL_TESTS_WITH(make_folder, remove_folder);
 
-/* Seed 1 draws validator 0 among seven. */
-TEST(a_single_run_says_if_its_drawn_attacker_is_the_leader)
-{
-	write_file("t.yaml",
-		"validators: 7\nprotocol: pbft\nworkload: requests\nstop: {items: 20}\nattacks: [{kind: silent, count: 1}]\n"
-		"sweep: {attacks.0.count: [0, 1]}\n");
-	expect(
-		"COLUMNS=999 $SYNOD run t.yaml", 0, "attacks.0.count 1: a randomly chosen attacker happened to be the leader");
-	expect("COLUMNS=999 $SYNOD run t.yaml --set protocol=hotstuff | grep 'to be the leader'", 1, NULL);
-}
-
 TEST(fake_identities_without_a_lie_get_a_warning)
 {
 	write_file("t.yaml",
@@ -147,12 +130,4 @@ TEST(a_sweep_of_losses_shows_the_tail_and_may_compare_the_default_timeout_with_i
 		"validators: 4\nprotocol: raft\nworkload: {kind: requests, arrivals: 50 /s}\nstop: {items: 200}\n"
 		"sweep: {network.loss: [0.01, 0.1], workload.client_timeout: [auto, 500 ms]}\n");
 	expect("$SYNOD run t.yaml | head -2", 0, "p99");
-}
-
-TEST(a_shift_within_the_noise_is_explained)
-{
-	write_file("t.yaml",
-		"validators: 7\nprotocol: central\nworkload: {kind: readings, data: {kind: walk, noise: 0.2}}\nstop: {items: 50}\n"
-		"aggregator: mean\nattacks: [{kind: targeted, count: 2, offset: 0.001}]\n");
-	expect("COLUMNS=999 $SYNOD run t.yaml --kpi shift", 0, "partly due to having fewer reports");
 }

@@ -1,16 +1,13 @@
 #!/usr/bin/env python3
 """The law of blame: the advice of a note helps. test_timers.py checks the notes that blame a timer.
 
-Four notes give advice, which the cases follow whether the note appears or not. The advice must help in nine of ten
+Two notes give advice, which the cases follow whether the note appears or not. The advice must help in nine of ten
 appearances, and appear in half of the cases where it helps. N cases are drawn for each.
 
-- Under a weak attack, another `scorer.threshold` helps if the scorer then accepts at most half of the false
-  predictions and rejects at most a tenth of the honest ones, while it accepted more than half by default.
 - If a training ends with a higher loss than it began with, a lower `workload.rate` helps if it ends this, and costs at
   most two points of accuracy. The same holds for `aggregator: mean`. If the note advises both, the case may take both.
 - Under a partition, naming `view_timeout` helps if a quarter of it lowers the mean latency by 15 %. This is three
   quarters of the 20 % from which the note appears.
-- If a tenth of the decisions are corrupted, a run without attackers helps if it has over half as many corrupted ones.
 
 Usage: test_blame.py [N [FIRST]]. $SYNOD is the program."""
 import functools
@@ -49,23 +46,6 @@ def mean(row, kpi):
     return math.nan if value is None else value
 
 
-def try_threshold(rng):
-    """Each `try_` function returns a scenario, whether the note appears, and whether its advice helps."""
-    scenario = {"seed": rng.randrange(10**6), "validators": rng.choice([7, 10, 13]), "protocol": "central",
-                "workload": {"kind": "dimweight", "quorum": "n"}, "stop": {"items": 100},
-                "scorer": rng.choice(["mad", "z-score", "iqr", "isolation", "reputation", "learned"]),
-                "attacks": [{"count": rng.randint(1, 2)} | rng.choice([
-                    {"kind": "gradient", "epsilon": draw_between(rng, .002, .05)},
-                    {"kind": "targeted", "threshold": 0, "factor": 1 + draw_between(rng, .005, .2)}])]}
-    usual, notes = run(scenario)
-    keys = {"scorer.threshold": [percent / 100 for percent in range(35, 100, 5)]}
-    if scenario["scorer"] == "reputation":  # synod refuses a threshold above the initial reputation, and says so
-        keys["scorer.initial"] = [max(threshold, .5) for threshold in keys["scorer.threshold"]]
-    others = run_points(scenario | {"zip": keys})[0] if mean(usual, "false_accept_rate") > .5 else []
-    helps = any(mean(other, "false_accept_rate") <= .5 and mean(other, "honest_reject_rate") <= .1 for other in others)
-    return scenario, "accepts most of the bad reports" in notes, helps
-
-
 @functools.cache
 def train(seed):
     """Returns the results of the next two functions, which share their runs."""
@@ -97,6 +77,7 @@ def train(seed):
 
 
 def try_lower_rate(rng):
+    """Each `try_` function returns a scenario, whether the note appears, and whether its advice helps."""
     return train(rng.randrange(10**6))[0]
 
 
@@ -117,27 +98,6 @@ def try_partition(rng):
     return scenario, "the default `protocol.view_timeout`" in notes, helps
 
 
-def try_honest_errors(rng):
-    n = rng.choice([7, 10])
-    scenario = {"seed": rng.randrange(10**6), "validators": n, "protocol": "central", "stop": {"items": 100},
-                "workload": {"kind": "dimweight", "quorum": "n", "volumetric": rng.choice(["on", "off"])},
-                "predictor": rng.choice([{"kind": "ridge", "lambda": draw_between(rng, 1, 1e4)},
-                                         {"kind": "linear", "train": 20, "label_noise": draw_between(rng, .1, 3)}]),
-                "aggregator": rng.choice(["mean", "median", "trimmed-mean", "krum"]),
-                "scorer": rng.choice(["none", "mad", "z-score"]),
-                "attacks": [{"kind": rng.choice(["random", "targeted", "gradient"]), "count": rng.randint(1, n // 3)}]}
-    if rng.random() < .3:  # a leader may pick the readings that suit it
-        liar = {"kind": "targeted", "nodes": [0], "offset": draw_between(rng, .2, 5)}
-        del scenario["predictor"]
-        scenario |= {"protocol": "raft", "aggregator": rng.choice(["mean", "median"]), "scorer": "none",
-                     "attacks": [liar] + rng.choice([[], [{"kind": "pick-reports", "nodes": [0]}]]),
-                     "workload": {"kind": "readings", "data": {"kind": "walk", "noise": 1}, "tolerance": 0,
-                                  "quorum": rng.choice([3, "auto"]), "max_error": draw_between(rng, .2, 1.5)}}
-    usual, notes = run(scenario)
-    attacked, honest = mean(usual, "corruption_rate"), mean(run(scenario | {"attacks": []})[0], "corruption_rate")
-    return scenario, "are not due to the attack" in notes, attacked >= .1 and honest > attacked / 2
-
-
 def advice_fails(try_case, cases):
     n_appears = n_helps = n_both = 0
     for case in cases:
@@ -152,7 +112,7 @@ def advice_fails(try_case, cases):
 
 def main(n="200", first="0"):
     cases = range(int(first), int(first) + int(n))
-    tries = try_threshold, try_lower_rate, try_mean, try_partition, try_honest_errors
+    tries = try_lower_rate, try_mean, try_partition
     failures = [advice_fails(try_case, cases) for try_case in tries]
     return any(failures)
 

@@ -128,7 +128,6 @@ class Committees(Case):
         for damage in ({"faults": [{"kind": "crash", "nodes": [2]}]},
                        {"protocol": "central", "attacks": scenario["attacks"] + [censor]}):
             rounds = synod.run(scenario, **damage).table("rounds")
-            self.assertIn("without the scores of some", notes_of(scenario | damage))
             self.assertEqual(list(rounds["scoring_members"]), [2, 2, 2])
             self.assertTrue((rounds["closed_s"] - rounds["gathered_s"]).between(3, 4).all())
             numpy.testing.assert_allclose(rounds["loss"], by_hand(scenario, crashed=[2])[0], rtol=1e-5)
@@ -151,7 +150,6 @@ class Committees(Case):
         colluding = FIXED | {"attackers": "collude"}
         self.assertEqual(notes_of(training(colluding) | {"aggregator": "weighted-mean"}), "")
         self.assertEqual(notes_of(training(FIXED | {"attackers": "reverse"}, attackers=[0, 1])), "")
-        self.assertIn("half of the scores that were counted", notes_of(training(colluding | {"members": [0, 1, 2, 3]})))
         self.assertIn("rejected nothing", notes_of(training(colluding | {"keep": 7})))
         self.assertIn("best case", notes_of(training()))
 

@@ -60,7 +60,6 @@ class Wording(unittest.TestCase):
 
     def test_other_words_change_no_record_and_no_data(self):
         self.assertGreater(len({note[0] for usual in self.usual for note in usual["notes"]}), 7)
-        self.assertIn("may depend on the default", self.usual[0]["claims"])
         for usual, other in zip(self.usual, observed("REWORDED")):
             self.assertTrue(other["texts"] and all("reworded: " in text for text in other["texts"]))
             self.assertEqual({**usual, "texts": ""}, {**other, "texts": ""})

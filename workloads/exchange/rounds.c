@@ -421,15 +421,6 @@ struct exchange *exchange_create(struct outside *outside, const struct exchange_
 	return exchange;
 }
 
-static bool lowers_wait(const struct exchange *exchange)
-{
-	bool lowers = false;
-	for (uint32_t i = 0; i < exchange->n_validators && exchange->settings->wait != INT64_MAX; i++) {
-		lowers = lowers || n_awaited(exchange, &exchange->graph, i) < exchange->settings->wait;
-	}
-	return lowers;
-}
-
 void exchange_remark(const struct exchange *exchange)
 {
 	const struct exchange_port *port = exchange->port;
@@ -442,8 +433,6 @@ void exchange_remark(const struct exchange *exchange)
 		outside_add_note(exchange->outside, NOTE("too-few-values"));
 	} else if (!has_remark && port->n_unmixed > exchange->n_without_senders && settings->wait > 0) {
 		outside_add_note(exchange->outside, NOTE("unmixed"));
-	} else if (!has_remark && lowers_wait(exchange)) {
-		outside_add_note(exchange->outside, NOTE("few-peers"));
 	}
 	guarantee_remark(exchange);
 }

@@ -75,7 +75,5 @@ const char *protocol_param_for_fixed_members(const struct plugin_value *protocol
 
 /* Whether a bug is switched on (planted.h). */
 bool protocol_is_planted(const struct plugin_value *protocol);
-/* Whether validators stop waiting for a leader that has caused a timeout. */
-bool protocol_waits_once(const struct plugin_value *protocol);
 
 #endif

@@ -311,20 +311,12 @@ TEST(equal_attackers_are_not_blamed_for_a_scorer_without_a_spread)
 	only_first_says("", "--set scorer=ten.lua", "most reports were identical");
 }
 
-TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
+TEST(the_setup_states_the_default_that_prevents_an_attack)
 {
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: jobs\nstop: {items: 40}\nattacks: [{kind: self-rate, count: 3}]\n");
-	only_first_says("", "--set workload.rate_others=on", "the default value of `workload.rate_others`");
-	only_first_says("--set 'sweep={attacks.0.kind: [self-rate, re-rate]}'",
-		"--set attacks.0.kind=re-rate --set attacks.0.count=0", "`workload.rate_once`");
-	only_first_says("--set attacks.0.kind=whitewash", "--set attacks.0.kind=lazy", "cannot do its usual harm");
-	write_file("s.yaml",
-		"validators: 10\nprotocol: raft\nworkload: {kind: readings, data: {kind: walk, noise: 0.5}}\naggregator: mean\n"
-		"attacks: [{kind: targeted, count: 3, offset: 1.5}]\nstop: {items: 40}\nscorer: reputation\n");
-	only_first_says("--json", "--json --set scorer.threshold=0.3", "accepts most");
-	only_first_says("--json", "--json --set scorer=mad --set attacks.0.offset=50", "accepts most");
-	only_first_says("--json", "--json --set scorer=z-score", "accepts most");
+	only_first_says("", "--set attacks.0.kind=lazy", "rate others");
+	only_first_says("--set attacks.0.kind=re-rate", "", "rate once");
 }
 
 TEST(check_prints_the_default_strength_of_an_attack)
@@ -370,16 +362,6 @@ TEST(no_run_is_repeated_for_a_note)
 		   "--set 'aggregator={kind: external, command: sh rule.sh}' 2>&1",
 		0, "the default `workload.deadline` (2 s)");
 	expect("wc -l <starts", 0, "1");
-}
-
-TEST(a_supported_claim_names_the_default_of_its_own_kpi)
-{
-	write_file("s.yaml", waiting);
-	expect("$SYNOD run s.yaml -q --require-claims -o s.h5 --force >said && grep -A1 '^supported: Cheap' said", 0,
-		"This result may depend on the default `workload.deadline`.");
-	expect("grep -c 'This result may depend' said", 0, "1");
-	expect("$SYNOD show s.h5 --claims | grep -c 'This result may depend'", 0, "1");
-	expect("$SYNOD show s.h5 --summary | grep -c 'This result may depend'", 0, "1");
 }
 
 TEST(effect_tries_a_quorum_of_all)

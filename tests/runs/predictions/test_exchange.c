@@ -307,10 +307,7 @@ TEST(lies_with_varying_delays_stay_the_same_on_a_full_topology)
 
 TEST(notes_name_what_the_exchange_lacked)
 {
-	struct outcome *outcome = run_on(SIX, 6, "{kind: exchange, wait: 3}", RING);
-	assert_non_null(strstr(outcome->summary.notes, "fewer peers than `protocol.wait`"));
-	outcome_close(outcome);
-	outcome = run_on(
+	struct outcome *outcome = run_on(
 		SIX, 6, "{kind: approximate, rule: asynchronous, rounds: 5}", "faults: [{kind: loss, probability: 0.5}]");
 	assert_non_null(strstr(outcome->summary.notes, "never retransmits"));
 	outcome_close(outcome);

@@ -19,10 +19,8 @@ TEST(distant_nodes_count_in_later_rounds)
 		"validators: 7\nprotocol: raft\nnetwork: {latency: {kind: regions, matrix: aws}}\n"
 		"workload: {kind: fltrain, shards: sorted, rounds: 80, optimiser: sgd, rate: 0.5, quorum: 5, staleness: %d}\naggregator: mean\n";
 	struct outcome *outcome = run_text(text, 5);
-	assert_false(has_note(outcome, "far less often"));
 	assert_run(outcome, "completed", "accuracy > .86, gradients_stale = 0");
 	outcome = run_text(text, 0);
-	assert_true(has_note(outcome, "far less often"));
 	assert_run(outcome, "completed", "accuracy < .8");
 }
 
@@ -126,19 +124,6 @@ TEST(a_note_names_the_honest_nodes_that_seldom_count)
 		assert_true(has_note(outcome, cases[i][1]));
 		assert_run(outcome, "completed", "rounds = 30");
 	}
-}
-
-TEST(the_note_on_rare_nodes_names_the_key_that_ended_the_rounds)
-{
-	static const char text[] = "validators: 4\nprotocol: pbft\naggregator: mean\n"
-							   "workload: {" TINY
-							   ", rounds: 8, quorum: %s, patience: 3, compute: [1 s, 1 s, 1 s, 90 s]}\n";
-	struct outcome *outcome = run_text(text, "n");
-	assert_true(has_note(outcome, "a higher `workload.patience`,"));
-	assert_run(outcome, "completed", "rounds = 8");
-	outcome = run_text(text, "3");
-	assert_true(has_note(outcome, "a higher `workload.quorum`,"));
-	assert_run(outcome, "completed", "rounds = 8");
 }
 
 TEST(waiting_gradients_close_no_round_beyond_the_items)

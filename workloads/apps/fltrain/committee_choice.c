@@ -239,20 +239,10 @@ double committee_report(struct outside *outside, const struct fltrain_shared *sh
 {
 	const struct committee_settings *own = shared->committee;
 	double n_captured = 0;
-	bool lacks_scores = false, is_swayed = false, kept_all = false;
+	bool kept_all = false;
 	for (const struct version *version = last; version->number > 0; version = version->before) {
-		const struct ballots *ballots = version->ballots;
-		const bool is_captured = committee_n_attackers(shared, version->before) > own->size / 2;
-		n_captured += is_captured;
-		lacks_scores |= ballots_count(ballots) < own->size;
-		is_swayed |= !is_captured && ballots != NULL && 2 * ballots->n_of_attackers >= ballots->n;
+		n_captured += committee_n_attackers(shared, version->before) > own->size / 2;
 		kept_all |= has_kept_all(shared, version);
-	}
-	if (lacks_scores) {
-		outside_add_note(outside, NOTE("missing-scores"));
-	}
-	if (is_swayed && own->attackers != COMMITTEE_HONEST) {
-		outside_add_note(outside, NOTE("swayed-committee"));
 	}
 	if (kept_all) {
 		outside_add_note(outside, NOTE("kept-all"));

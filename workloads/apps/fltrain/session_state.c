@@ -399,9 +399,6 @@ uint64_t session_ticked_epochs(const struct fltrain_shared *shared)
 /* After `patience` epochs a round goes on with the gradients and attestations that there are. */
 static void lose_patience(struct fltrain_shared *shared, struct session *next, uint64_t epoch)
 {
-	if (!next->settling) {
-		shared->impatient_round = next->version->number + 1;
-	}
 	if (!next->settling && next->n_rows > 0) {
 		settle(shared, next, epoch);
 	} else if (!next->settling || next->n_attested > n_liars(shared)) {
