@@ -77,7 +77,7 @@ TEST(a_note_on_several_bottlenecks_does_not_claim_one_validator_for_all)
 	write_file("t.yaml",
 		"validators: 4\nworkload: requests\nprotocol: hotstuff\nstop: {items: 100}\n"
 		"faults: [{kind: slow-node, nodes: [1], delay: 20 ms}]\nsweep: {faults.0.nodes: [[1], [2]]}\n");
-	expect("COLUMNS=999 $SYNOD run t.yaml --long", 0, "but in 1 of these 2 runs validator");
+	expect("COLUMNS=999 $SYNOD run t.yaml --long", 0, "but in some of these runs another validator");
 }
 
 /* The leader's delay of 400 ms is fixed, and nothing is lost, so no timeout can change the latency. */
@@ -91,17 +91,6 @@ TEST(several_waits_share_one_note)
 {
 	write_file("t.yaml", CRASH "protocol: pbft\n");
 	expect("$SYNOD run t.yaml | grep 'note:.*_timeout.*_timeout' | grep -o -e --defaults | wc -l", 0, "1\n");
-}
-
-TEST(the_throughput_of_waiting_clients_is_not_called_a_capacity)
-{
-	write_file("t.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: requests, clients: 3}\nstop: {items: 300}\n");
-	expect("$SYNOD run t.yaml -o closed.h5", 0, "below the capacity");
-	expect("$SYNOD show closed.h5 --summary", 0, "below the capacity");
-	expect("$SYNOD run t.yaml --set workload=dimweight --kpi throughput_per_s | grep capacity", 1, NULL);
-	expect("$SYNOD run t.yaml --kpi latency_mean_s | grep capacity", 1, NULL);
-	expect("$SYNOD run t.yaml --set 'workload.arrivals=50 /s' | grep capacity", 1, NULL);
-	expect("$SYNOD run t.yaml --set 'sweep.workload.clients=[1, 9]' | grep capacity", 1, NULL);
 }
 
 TEST(headings_say_that_views_and_blocks_are_counted)

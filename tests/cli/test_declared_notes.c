@@ -21,11 +21,13 @@ TEST(variants_take_one_place_and_priority_decides_what_is_dropped)
 		"validators: 10\nprotocol: none\nseed: 5\nreplications: 6\naggregator: median\n"
 		"network: {latency: {kind: lognormal, median: 200 ms, sigma: 1.2}, loss: 0.03}\n"
 		"workload: {kind: fltrain, rounds: 25, quorum: 5, lookahead: 1, staleness: 2, committee: {kind: elected, size: 4, keep: 4, attackers: collude}}\n"
-		"attacks: [{kind: sign-flip, count: 3}, " IDLE ", " IDLE ", " IDLE ", " IDLE ", " IDLE "]\n");
+		"attacks: [{kind: sign-flip, count: 3}, " IDLE ", " IDLE ", " IDLE ", " IDLE ", " IDLE ", " IDLE ", " IDLE
+		", " IDLE "]\n");
 	expect("$SYNOD run many.yaml -q -o many.h5 >said; grep -c '^note: ' said", 0, "13\n");
 	expect("grep -c '^note: some clients never got an answer' said", 0, "1\n");
 	expect("grep -c '^note: attacks.3 ' said", 0, "1\n");
-	expect("grep 'although the attackers' said | grep -c 'cause: .* Also, .*cause: '", 0, "1\n");
+	expect("$SYNOD show many.h5 --summary --long | grep 'although the attackers' | grep -c 'cause: .* Also, .*cause: '",
+		0, "1\n");
 	expect("grep -c 'measured only at validator.*with varying details' said", 0, "1\n");
 	expect("grep -c 'committee rejected nothing' said", 1, "0\n");
 	expect("$SYNOD show many.h5 --summary --long | grep -c 'committee rejected nothing'", 0, "1\n");

@@ -47,7 +47,7 @@ TEST(a_cut_of_unused_links_in_a_training)
 TEST(attacks_on_predictions)
 {
 	only_first_is_idle("attacks: [{kind: targeted, count: 1, threshold: @}]", "1e9", "0",
-		"attacks.0 (targeted) had no effect: its attackers sent no report that differed from their honest one. Check");
+		"attacks.0 (targeted) had no effect: its attackers sent no report that differed from their honest one. These runs");
 	write_file("a.lua", "local by = parameter('by', 0)\nfunction lie(honest, own) return {own[1] + by} end\n");
 	write_file("t.csv", "a,b,c,d\ncat,cat,cat,cat\ncat,dog,dog,dog\n");
 	only_first_is_idle("workload: {kind: readings, data: t.csv}\nattacks: [{kind: a.lua, nodes: [0], by: @}]", "0.2",
@@ -102,7 +102,7 @@ TEST(attackers_that_are_down)
 		  "workload: {kind: requests, arrivals: 3 /s}\nfaults: [{kind: crash, nodes: [2], from: 0.5 s, until: 2.5 s}]",
 		"its attackers were down all the time between 1 s and 2 s");
 	notes("attacks: [{kind: targeted, nodes: [2], threshold: 1e9}]\nfaults: [{kind: crash, nodes: [2], lasts: 1 ms}]",
-		"differed from their honest one. Check");
+		"differed from their honest one. These runs");
 }
 
 TEST(lies_that_a_later_attack_overwrites)

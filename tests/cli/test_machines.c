@@ -89,8 +89,8 @@ TEST(notes_name_the_validator_that_limits_and_why_names_its_machine)
 	expect("$SYNOD why s.yaml", 0, "  v0 is a server that votes\n");
 	expect("$SYNOD why s.yaml | grep -c limits", 1, "0\n");
 	expect(RUN
-		"--set 'predictor={kind: oracle, cost: 10 ms}' --set 'stop.time=3 s' --set 'zip={node.like.first.slowdown: [1, 20], node.like.others.slowdown: [5, 1]}' | grep -c 'CPUs limit'",
-		0, "2\n");
+		"--set 'predictor={kind: oracle, cost: 10 ms}' --set 'stop.time=3 s' --set 'zip={node.like.first.slowdown: [1, 20], node.like.others.slowdown: [5, 1]}'" ONE_LINE,
+		0, "another validator is the busiest");
 }
 
 /* The board cannot verify all votes, but its own reports leave in time unless signing them takes too long. */

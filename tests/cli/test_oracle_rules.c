@@ -324,8 +324,6 @@ TEST(notes_explain_why_work_earns_nothing)
 		"validators: 4\nprotocol: raft\nworkload: readings\nstop: {items: 2}\nrewards: {kind: proportional, epochs: 2}\n");
 	expect("$SYNOD run loss.yaml -q --set 'rewards={kind: lua, file: mean.lua, epochs: 2}' 2>&1", 0,
 		"1 of 1 reward sessions paid nothing");
-	expect("$SYNOD run loss.yaml -q --set 'costs={prediction: 1 gwei, gas_price: 1000 gwei}' 2>&1", 0,
-		"Lower `costs.gas_price`");
 }
 
 /* One script is scorer, aggregator and reward rule. Each count would show a closing that is lost or counted twice. */

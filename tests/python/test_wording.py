@@ -28,6 +28,7 @@ SCENARIOS = [
      "attacks": [{"kind": "random", "count": 2}, {"kind": "silent", "nodes": [6]}],
      "sweep": {"scorer": ["none", "z-score"], "network.loss": [0, .1]}},
     {"validators": 4, "protocol": "raft", "workload": {"kind": "requests", "clients": 200}, "stop": {"items": 999},
+     "faults": [{"kind": "crash", "nodes": [3], "from": "900 s"}],
      "sweep": {"network.latency": ["1 ms", "2 ms", "4 ms"]},
      "search": {"largest": "network.latency", "while": "latency_mean_s < 1 s"}}]
 

@@ -119,13 +119,16 @@ TEST_WITH(test_cdf_numbers, folder_setup, folder_teardown)
 TEST_WITH(test_box_numbers, folder_setup, folder_teardown)
 {
 	/* Four values have no quartiles worth a box. */
-	char *data = drawn(state, "box", "dat");
+	const char *path = in_folder(state, "runs.h5"), *figures = in_folder(state, "figures");
+	sweep_write(path, &(struct sweep){0});
+	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s"), 0);
+	char *data = file_text(figures, "box.dat");
 	expect_row(data, "# mean latency (ms):  none: x, value", 0, ANY, 100);
 	expect_row(data, "# mean latency (ms):  none: x, value", 3, ANY, 130);
 	free(data);
-	const char *path = in_folder(state, "five.h5"), *figures = in_folder(state, "figures");
+	path = in_folder(state, "five.h5");
 	sweep_write(path, &(struct sweep){.n_replications = 5});
-	expect_figures(FIGURES(path, figures, .kind = "box"), 0);
+	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s"), 0);
 	data = file_text(figures, "box.dat");
 	expect_row(data, "# mean latency (ms):  none: x, low", 0, ANY, 100, 100, 110, 120, 130);
 	free(data);
@@ -135,7 +138,7 @@ TEST_WITH(a_latency_that_the_table_hides_is_not_drawn, folder_setup, folder_tear
 {
 	const char *path = in_folder(state, "open.h5"), *figures = in_folder(state, "figures");
 	sweep_write(path, &(struct sweep){.counts_open_item = true});
-	expect_figures(FIGURES(path, figures, .kind = "box"), 0);
+	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s"), 0);
 	expect_text(file_text(figures, "box.dat"), " 200\n", NOT " 100\n");
 	expect_text(caption_of(figures, "box.gp"), "many items were left unanswered (protocol none).");
 }
@@ -531,7 +534,9 @@ TEST_WITH(test_given_names, folder_setup, folder_teardown)
 	char *said = NULL;
 	size_t n;
 	FILE *log = open_memstream(&said, &n);
-	expect_figures(FIGURES(path, figures, .kind = "box", .names = names, .log = log, .x_label = "Arm {a}"), 0);
+	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s", .names = names, .log = log,
+					   .x_label = "Arm {a}"),
+		0);
 	fclose(log);
 	expect_text(said, "do not contain `pbtf`, which", "no new names for `", "`scorer`, `", NOT "`pbft`");
 	expect_text(file_text(figures, "box.gp"), "'Latenz for each Protokoll'", "„schön“", "{/x", "a_1^2}", "$\\mu$",
@@ -543,9 +548,11 @@ TEST_WITH(test_given_names, folder_setup, folder_teardown)
 	file = fopen(names, "w");
 	fprintf(file, "protocol = %s\n", key);
 	fclose(file);
-	expect_figures(FIGURES(path, figures, .kind = "box", .title = "t", .note = "n", .names = names), 0);
+	expect_figures(
+		FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s", .title = "t", .note = "n", .names = names), 0);
 	char *named = file_text(figures, "box.gp");
-	expect_figures(FIGURES(path, figures, .kind = "box", .title = "t", .note = "n", .x_label = key), 0);
+	expect_figures(
+		FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s", .title = "t", .note = "n", .x_label = key), 0);
 	char *labelled = file_text(figures, "box.gp");
 	assert_non_null(strstr(named, "'the protocol that orders"));
 	assert_null(strstr(named, key));
@@ -556,7 +563,7 @@ TEST_WITH(test_given_names, folder_setup, folder_teardown)
 	file = fopen(names, "w");
 	fputs("pbft=PBFT\r\nraft: \"Floß\"\r\nprotocol=none\t=\tohne\r\n", file);
 	fclose(file);
-	expect_figures(FIGURES(path, figures, .kind = "box", .names = names), 0);
+	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s", .names = names), 0);
 	expect_text(file_text(figures, "box.gp"), "'PBFT'", "'Floß'", "'ohne'");
 	file = fopen(names, "w");
 	fputs("# a comment\nprotocol=none=ohne\n", file);

@@ -27,14 +27,15 @@ TEST_WITH(test_colours_stay, folder_setup, folder_teardown)
 	expect_text(
 		SCRIPT(.kind = "cost", WHERE("protocol=pbft", "protocol=raft")), "colour(2)", "colour(1)", NOT "colour(3)");
 	expect_text(
-		SCRIPT(.kind = "box", .colours = "qbft, tusk,mad,pbft", WHERE("protocol=pbft")), "colour(4)", NOT "colour(3)");
+		SCRIPT(.kind = "box", .kpi = "latency_mean_s", .colours = "qbft, tusk,mad,pbft", WHERE("protocol=pbft")),
+		"colour(4)", NOT "colour(3)");
 }
 
 /* "mad scorer" and "30 % attackers" name their keys, and "raft" does not. */
 TEST_WITH(test_titles_name_only_open_keys, folder_setup, folder_teardown)
 {
 	sweep_write(in_folder(state, "r.h5"), &(struct sweep){0});
-	expect_text(SCRIPT(.kind = "box"), "'mean latency for each protocol'");
+	expect_text(SCRIPT(.kind = "box", .kpi = "latency_mean_s"), "'mean latency for each protocol'");
 	expect_text(SCRIPT(.kind = "accuracy"), "'accuracy of decisions'");
 }
 
@@ -47,16 +48,16 @@ TEST_WITH(test_axes_take_units, folder_setup, folder_teardown)
 	assert_false(figure_range_parse("1 kB:2 s", &range) || figure_range_parse("2 s:500 ms", &range));
 	assert_true(figure_range_parse("50000 us:0.4 s", &range));
 	assert_true(figure_mark_parse("y=0.25 s", &mark));
-	expect_text(
-		SCRIPT(.kind = "box", .y_range = range, .mark = mark), "set yrange [50:400]", "graph 1, first 250 nohead");
+	expect_text(SCRIPT(.kind = "box", .kpi = "latency_mean_s", .y_range = range, .mark = mark), "set yrange [50:400]",
+		"graph 1, first 250 nohead");
 	assert_true(figure_mark_parse("x=15 %", &mark));
 	expect_text(SCRIPT(.kind = "line", .x = "attacks.0.fraction", .mark = mark), "from first 0.15, graph 0");
-	expect_figures(FIGURES(path, figures, .kind = "box", .y_range = {0, 5, "kB"}), 2,
+	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s", .y_range = {0, 5, "kB"}), 2,
 		"`kB` does not fit the y axis, which is in ms");
 	char *said = NULL;
 	size_t n;
 	FILE *log = open_memstream(&said, &n);
-	free(SCRIPT(.kind = "box", .y_range = {0, 50000}, .log = log, .note = "none"));
+	free(SCRIPT(.kind = "box", .kpi = "latency_mean_s", .y_range = {0, 50000}, .log = log, .note = "none"));
 	fclose(log);
 	expect_text(
 		said, "--yrange ends at 50000 ms, but the values end at 330 ms", "The caption would be: Points show the 4");

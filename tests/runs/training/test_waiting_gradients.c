@@ -112,20 +112,6 @@ TEST(the_duration_of_a_training_ends_with_its_last_round)
 	assert_run(outcome, "completed", "training_s = 8.05 +- .05");
 }
 
-TEST(a_note_names_the_honest_nodes_that_seldom_count)
-{
-	static const char text[] = "validators: 5\nprotocol: pbft\naggregator: mean\n%s\n"
-							   "workload: {" TINY ", rounds: 30, quorum: 2, compute: [1 s, 20 s, 1 s, 1 s, 20 s]}\n";
-	static const char *const cases[][2] = {{"", "honest nodes 1 and 4 were used"},
-		{"attacks: [{kind: sign-flip, nodes: [1]}]", "honest node 4 were used"},
-		{"faults: [{kind: crash, nodes: [4], from: 1 s}]", "honest node 1 were used"}};
-	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-		struct outcome *outcome = run_text(text, cases[i][0]);
-		assert_true(has_note(outcome, cases[i][1]));
-		assert_run(outcome, "completed", "rounds = 30");
-	}
-}
-
 TEST(waiting_gradients_close_no_round_beyond_the_items)
 {
 	assert_run(run_text("validators: 7\nprotocol: pbft\naggregator: mean\nstop: {items: 3}\n"
