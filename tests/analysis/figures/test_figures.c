@@ -122,14 +122,14 @@ TEST_WITH(test_box_numbers, folder_setup, folder_teardown)
 	const char *path = in_folder(state, "runs.h5"), *figures = in_folder(state, "figures");
 	sweep_write(path, &(struct sweep){0});
 	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s"), 0);
-	char *data = file_text(figures, "box.dat");
+	char *data = file_text(figures, "box-latency_mean_s.dat");
 	expect_row(data, "# mean latency (ms):  none: x, value", 0, ANY, 100);
 	expect_row(data, "# mean latency (ms):  none: x, value", 3, ANY, 130);
 	free(data);
 	path = in_folder(state, "five.h5");
 	sweep_write(path, &(struct sweep){.n_replications = 5});
 	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s"), 0);
-	data = file_text(figures, "box.dat");
+	data = file_text(figures, "box-latency_mean_s.dat");
 	expect_row(data, "# mean latency (ms):  none: x, low", 0, ANY, 100, 100, 110, 120, 130);
 	free(data);
 }
@@ -139,8 +139,8 @@ TEST_WITH(a_latency_that_the_table_hides_is_not_drawn, folder_setup, folder_tear
 	const char *path = in_folder(state, "open.h5"), *figures = in_folder(state, "figures");
 	sweep_write(path, &(struct sweep){.counts_open_item = true});
 	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s"), 0);
-	expect_text(file_text(figures, "box.dat"), " 200\n", NOT " 100\n");
-	expect_text(caption_of(figures, "box.gp"), "many items were left unanswered (protocol none).");
+	expect_text(file_text(figures, "box-latency_mean_s.dat"), " 200\n", NOT " 100\n");
+	expect_text(caption_of(figures, "box-latency_mean_s.gp"), "many items were left unanswered (protocol none).");
 }
 
 TEST_WITH(test_series_numbers, folder_setup, folder_teardown)
@@ -539,8 +539,8 @@ TEST_WITH(test_given_names, folder_setup, folder_teardown)
 		0);
 	fclose(log);
 	expect_text(said, "do not contain `pbtf`, which", "no new names for `", "`scorer`, `", NOT "`pbft`");
-	expect_text(file_text(figures, "box.gp"), "'Latenz for each Protokoll'", "„schön“", "{/x", "a_1^2}", "$\\mu$",
-		"%%'", "'ohne'", "'Arm {a}'", "'Latenz (ms)'", NOT "'none'");
+	expect_text(file_text(figures, "box-latency_mean_s.gp"), "'Latenz for each Protokoll'", "„schön“", "{/x", "a_1^2}",
+		"$\\mu$", "%%'", "'ohne'", "'Arm {a}'", "'Latenz (ms)'", NOT "'none'");
 	expect_figures(FIGURES(path, figures, .kind = "cost", .y_label = "costs"), 2, "select one with --kpi");
 	expect_figures(FIGURES(path, figures, .x_label = "x"), 2, "need --kind");
 	/* A long name of the key along x has the same room as a long label. */
@@ -550,10 +550,10 @@ TEST_WITH(test_given_names, folder_setup, folder_teardown)
 	fclose(file);
 	expect_figures(
 		FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s", .title = "t", .note = "n", .names = names), 0);
-	char *named = file_text(figures, "box.gp");
+	char *named = file_text(figures, "box-latency_mean_s.gp");
 	expect_figures(
 		FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s", .title = "t", .note = "n", .x_label = key), 0);
-	char *labelled = file_text(figures, "box.gp");
+	char *labelled = file_text(figures, "box-latency_mean_s.gp");
 	assert_non_null(strstr(named, "'the protocol that orders"));
 	assert_null(strstr(named, key));
 	assert_string_equal(named, labelled);
@@ -564,7 +564,7 @@ TEST_WITH(test_given_names, folder_setup, folder_teardown)
 	fputs("pbft=PBFT\r\nraft: \"Floß\"\r\nprotocol=none\t=\tohne\r\n", file);
 	fclose(file);
 	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s", .names = names), 0);
-	expect_text(file_text(figures, "box.gp"), "'PBFT'", "'Floß'", "'ohne'");
+	expect_text(file_text(figures, "box-latency_mean_s.gp"), "'PBFT'", "'Floß'", "'ohne'");
 	file = fopen(names, "w");
 	fputs("# a comment\nprotocol=none=ohne\n", file);
 	fclose(file);

@@ -255,15 +255,15 @@ TEST_WITH(test_long_names, folder_setup, folder_teardown)
 			.counts_open_item = true});
 	static const char *const shown[] = {"('partition, groups 0–3' 0, ", "('partition, '.\"\\n\".'groups 0–3' 0, "};
 	for (int i = 0; i < 2; i++) {
-		struct figures_request request = *FIGURES(
-			path, in_folder(state, i == 0 ? "a" : "b"), .kind = "box", .width = i == 0 ? FIGURE_PAGE : FIGURE_COLUMN);
+		struct figures_request request = *FIGURES(path, in_folder(state, i == 0 ? "a" : "b"), .kind = "box",
+			.kpi = "latency_mean_s", .width = i == 0 ? FIGURE_PAGE : FIGURE_COLUMN);
 		expect_figures(&request, 0);
-		char *script = file_text(request.directory, "box.gp");
+		char *script = file_text(request.directory, "box-latency_mean_s.gp");
 		if (strstr(script, shown[i]) == NULL) {
 			fail_msg("'%s' is not in: %s", shown[i], strstr(script, "set xtics"));
 		}
 		free(script);
-		expect_text(caption_of(request.directory, "box.gp"), "left unanswered (partition, groups 0–3)");
+		expect_text(caption_of(request.directory, "box-latency_mean_s.gp"), "left unanswered (partition, groups 0–3)");
 	}
 }
 

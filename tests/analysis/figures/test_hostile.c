@@ -21,7 +21,8 @@ TEST_WITH(test_names_are_text, folder_setup, folder_teardown)
 	assert_null(touched);
 	expect_text(file_text(figures, "latency-cdf.svg"), "it’s %s_a^b?", "&lt;b", "{/*9 b} $1 @x\\n %s", "!touch");
 	/* Along x gnuplot would take it for a number's format. */
-	expect_text(file_text(figures, "box.svg"), "it’s %s_a^b?");
+	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "latency_mean_s"), 0);
+	expect_text(file_text(figures, "box-latency_mean_s.svg"), "it’s %s_a^b?");
 }
 
 TEST_WITH(test_missing_tables, folder_setup, folder_teardown)
