@@ -14,7 +14,7 @@ struct slashing {
 
 #define SLASHING_PARAMS(slash_, further_offences) \
 	{PARAM(REAL, "slash", struct slashing, slash), .flags = PARAM_IN_LEGEND | PARAM_PERCENT, RANGE(0, 1), \
-		.fallback = slash_, \
+		.fallback = slash_, .means = "an offence costs {%} of the stake", \
 		.help = "fraction of its stake that a validator loses for each offence. The offences are a turn as leader " \
 				"that ends in a timeout, a period with double votes, and a period in which it leads too slowly " \
 				"(`slow`)" further_offences}, \

@@ -13,12 +13,12 @@ struct grouping {
 
 /* The parameters of `settings`, a struct with the member `grouping`. */
 #define GROUPING_PARAMS(settings) \
-	{PARAM(INT, "count", settings, grouping.count), .flags = PARAM_IN_LEGEND, RANGE(1, SIM_NODES_MAX), \
-		.unit = "groups", .facts = "forms groups", \
+	{PARAM(INT, "count", settings, grouping.count), .means = "{} group{s}", .flags = PARAM_IN_LEGEND, \
+		RANGE(1, SIM_NODES_MAX), .unit = "groups", .facts = "forms groups", \
 		.help = "number of groups. Validator i joins group i mod `count`. Set only one of `count`, `size` and " \
 				"`members`"}, \
-		{PARAM(INT, "size", settings, grouping.size), .flags = PARAM_IN_LEGEND, RANGE(1, SIM_NODES_MAX), \
-			.unit = "validators", \
+		{PARAM(INT, "size", settings, grouping.size), .means = "groups of {}", .flags = PARAM_IN_LEGEND, \
+			RANGE(1, SIM_NODES_MAX), .unit = "validators", \
 			.help = "smallest size of a group. The number of groups is then `validators` / `size`, rounded down"}, \
 	{ \
 		PARAM(GROUPS, "members", settings, grouping.members), \

@@ -31,7 +31,7 @@ struct membership_common {
 	{PARAM(NODES, "members", struct membership_common, members), .flags = PARAM_SEATS, \
 		.help = "the initial members, in the order of their seats. By default, all validators are members"}, \
 		{PARAM(INT, "every", struct membership_common, every), .flags = PARAM_IN_LEGEND, RANGE(1, 1e9), \
-			.fallback = "50", .unit = "items", \
+			.fallback = "50", .unit = "items", .means = "a review every {} item{s}", \
 			.help = "number of items between reviews. A plain request is an item, and the batch that completes the " \
 					"count ends the period"}, \
 	{ \
@@ -43,20 +43,23 @@ struct membership_common {
 /* The further parameters of a rule that changes stakes, with its defaults of `votes` and `order`, such as "on" and "rank". */
 #define STAKE_PARAMS(votes_, order_) \
 	{PARAM(BOOL, "votes", struct membership_common, votes), .flags = PARAM_YIELDS | PARAM_IN_LEGEND, \
-		.fallback = votes_, \
+		.fallback = votes_, .means = "[on] blocks record the votes|[off]", \
 		.help = "whether each block records the votes that its proposer has received for earlier blocks. The " \
 				"records cost bytes and signature checks, and tell the rule who has voted"}, \
 		{PARAM(CHOICE, "order", struct membership_common, order), .flags = PARAM_YIELDS | PARAM_IN_LEGEND, \
 			.choices = "keep|rank|lot", .fallback = order_, \
+			.means = "[rank] the highest stake leads|[lot] seats drawn by stake|[keep] seats keep their order", \
 			.help = "how the seats are ordered, at the start and at each review. The first seat leads. keep: as " \
 					"before; rank: by descending stake, and ties keep their order; lot: drawn at random in " \
 					"proportion to the stake"}, \
 		{PARAM(INT, "seats", struct membership_common, seats), .flags = PARAM_YIELDS | PARAM_IN_LEGEND, \
 			.no_limit = {"all", INT64_MAX}, RANGE(1, SIM_NODES_MAX), .fallback = "all", .unit = "nodes", \
+			.means = "at most {} seats", \
 			.help = "largest number of members. The first validators in the `order` get the seats"}, \
 	{ \
 		PARAM(REAL, "floor", struct membership_common, floor), \
 			.flags = PARAM_YIELDS | PARAM_IN_LEGEND, .max = STAKE_MAX, .fallback = "0", \
+			.means = "a seat needs a stake of {}", \
 			.help = "stake that a validator needs for a seat. If fewer than `minimum` validators have it, others " \
 					"keep their seats too" \
 	}
