@@ -96,6 +96,7 @@ static struct cut *cut_create(struct world *world, int kind, uint32_t index)
 
 static const struct param partition_params[] = {
 	{PARAM(GROUPS, "groups", struct fault_partition, groups), .flags = PARAM_REQUIRED,
+		.means = "isolating {} from all other validators",
 		.help = "groups of validators that can reach each other; unlisted validators form one more group"},
 	{PARAM(INT, "view", struct fault_partition, view), .flags = PARAM_NONE, RANGE(0, 9e18), .fallback = "none",
 		.help = "view or term to which the partition is limited: only its messages are lost between the groups. With "

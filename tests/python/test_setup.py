@@ -176,6 +176,12 @@ class Content(Case):
             self.assertNotIn(words, plain)
         self.assertNotIn("no CPU time", setup_of(node={"receive": "1 us"})["system"])
 
+    def test_a_training_has_the_rounds_that_stop_leaves_it(self):
+        training = {"validators": 3, "protocol": "central", "stop": {"items": 7},
+                    "workload": {"kind": "fltrain", "data": "synthetic", "rows": 90}}
+        self.assertNotIn("workload.rounds", run(training))
+        self.assertIn(" 7 rounds", stored()["workload"])
+
     def test_plugins_of_a_user_need_no_special_names(self):
         Path("pick.lua").write_text('local k = parameter("nth", 1, "place")\nfunction aggregate(p) return p[k] end\n')
 

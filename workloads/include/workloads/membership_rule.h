@@ -54,7 +54,7 @@ struct membership_common {
 					"proportion to the stake"}, \
 		{PARAM(INT, "seats", struct membership_common, seats), .flags = PARAM_YIELDS | PARAM_IN_LEGEND, \
 			.no_limit = {"all", INT64_MAX}, RANGE(1, SIM_NODES_MAX), .fallback = "all", .unit = "nodes", \
-			.means = "at most {} seats", \
+			.means = "[all]|at most {} seats", \
 			.help = "largest number of members. The first validators in the `order` get the seats"}, \
 	{ \
 		PARAM(REAL, "floor", struct membership_common, floor), \
