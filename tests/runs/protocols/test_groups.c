@@ -152,6 +152,7 @@ TEST(bounds_of_safety)
 {
 	assert_run(run_equivocation("protocol: pbft", "0, 1"), "completed", "tolerated = 2");
 	assert_run(run_equivocation("protocol: raft", "0, 1"), "completed", "");
+	assert_run(run_equivocation("protocol: raft, replies: 2", "0"), "completed", "tolerated = 1");
 	assert_run(run_equivocation("protocol: pbft", "0, 7, 14, 1, 8, 15"), "completed", ""); /* two captured groups */
 	assert_run(run_equivocation("protocol: pbft", "0, 1, 2"), "unsafe", "");
 	assert_run(run_equivocation("protocol: raft", "0, 1, 2"), "unsafe", "");
