@@ -33,7 +33,7 @@ static const char *const usual[][2] = {
 	{"stop.arrivals", "[off]|arrivals for {}"},
 	{"attacks.*.kind", "{} attack"},
 	{"attacks.*.count", "[none]|{} attacker{s}"},
-	{"attacks.*.fraction", "[none]|{%} attackers"},
+	{"attacks.*.fraction", "[none]|about {%} attackers, rounded to whole ones"},
 	{"attacks.*.nodes", "[leader] by the leader|by validator{s} {}"},
 	{"attacks.*.until", "[off]|until {}"},
 	{"faults.*.kind", "{}"},

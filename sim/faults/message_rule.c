@@ -65,6 +65,7 @@ static const struct param params[] = {
 		.help = "time at which held messages are released, for `action: hold`. With `auto`, they are released when "
 				"the fault ends (`until`)"},
 	{PARAM(INT, "copies", struct fault_rule, copies), RANGE(1, 100), .fallback = "1",
+		.means = "[1]|{} additional copies",
 		.help = "number of additional copies of a matching message, for `action: duplicate`"},
 	FAULT_WINDOW(struct fault_rule),
 	PARAM_END,

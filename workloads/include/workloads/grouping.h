@@ -17,7 +17,7 @@ struct grouping {
 		RANGE(1, SIM_NODES_MAX), .unit = "groups", .facts = "forms groups", \
 		.help = "number of groups. Validator i joins group i mod `count`. Set only one of `count`, `size` and " \
 				"`members`"}, \
-		{PARAM(INT, "size", settings, grouping.size), .means = "groups of {}", .flags = PARAM_IN_LEGEND, \
+		{PARAM(INT, "size", settings, grouping.size), .means = "groups of at least {}", .flags = PARAM_IN_LEGEND, \
 			RANGE(1, SIM_NODES_MAX), .unit = "validators", \
 			.help = "smallest size of a group. The number of groups is then `validators` / `size`, rounded down"}, \
 	{ \
