@@ -6,6 +6,7 @@ import re
 
 from common import DOCS, Case, main, synod
 
+import numpy
 import pandas
 
 ANIMALS = pandas.DataFrame({"p": ["owl", None, "cat", "élan"], "q": ["cat", None, "élan", "owl"],
@@ -57,6 +58,17 @@ class Agents(Case):
             outputs = result["outputs"].sort_values(["item", "node"])
             self.assertEqual(list(outputs["value"]), [1, 0, 2, 0, 2, 1, 2, 1, 0])
             self.assertEqual(result.runs["rounds_unmixed"][0], 1)
+
+    def test_an_agent_that_returns_false_keeps_its_answer(self):
+        for rule in (lambda reports: False, lambda reports: reports.max() < 0,
+                     lambda reports, context: False, lambda reports, context: reports.max() < 0):
+            outputs = exchange(ANIMALS, rule, 2)["outputs"].sort_values(["item", "node"])
+            self.assertEqual(list(outputs["value"]), [1, 0, 2, 0, 2, 1, 2, 1, 0])
+
+    def test_false_is_the_first_class_for_a_central_rule(self):
+        for rule in lambda reports: False, lambda reports, context: numpy.False_:
+            runs = exchange(ANIMALS.dropna(), rule, protocol="central", record=[]).runs
+            self.assertAlmostEqual(runs["accuracy"][0], 1 / 3)  # the cat
 
     def test_validators_break_ties_independently(self):
         tied = pandas.DataFrame({"p": ["x"] * 400, "q": "y", "r": "x", "s": "y"})
