@@ -70,6 +70,14 @@ class Agents(Case):
             runs = exchange(ANIMALS.dropna(), rule, protocol="central", record=[]).runs
             self.assertAlmostEqual(runs["accuracy"][0], 1 / 3)  # the cat
 
+    def test_accuracy_leaves_out_missing_answers_as_it_does_undecided_items(self):
+        table = pandas.DataFrame({"p": ["x", "y", "y"], "q": [None, "y", "x"], "truth": ["x", "y", "y"]})
+        result = exchange(table, lambda reports: False)
+        self.assertEqual(result["outputs"]["value"].isna().sum(), 1)
+        self.assertAlmostEqual(result.runs["accuracy"][0], 4 / 5)
+        runs = exchange(table, {"kind": "majority", "ties": "undecided"}, protocol="central", record=[]).runs
+        self.assertEqual((runs["undecided"][0], runs["accuracy"][0]), (1, 1))
+
     def test_validators_break_ties_independently(self):
         tied = pandas.DataFrame({"p": ["x"] * 400, "q": "y", "r": "x", "s": "y"})
         for rule in {"kind": "majority", "ties": "random"}, lambda reports, rng: rng.choice(reports):
