@@ -91,30 +91,50 @@ struct source_families {
 	struct family *of[PARTS];
 };
 
-/* Returns the first separator of a heading, or else the last one. NULL: it has none. */
-static const char *find_separator(const char *heading, bool takes_first)
+/* A way to split headings in two: at a separator or else before a capital, and at the first such place or else the last. */
+struct splitting {
+	bool at_capital, is_early;
+};
+
+static bool is_capital(char c)
 {
-	const char *found = strpbrk(heading, SEPARATORS);
-	while (!takes_first && found != NULL && strpbrk(found + 1, SEPARATORS) != NULL) {
-		found = strpbrk(found + 1, SEPARATORS);
+	return c >= 'A' && c <= 'Z';
+}
+
+/* Does a word begin with a capital inside the heading, as `Sec` does in `alphaSec` and in `GPTSec`? */
+static bool begins_word(const char *heading, const char *at)
+{
+	const bool is_before_small = at[1] >= 'a' && at[1] <= 'z';
+	return at > heading && is_capital(*at) && (!is_capital(at[-1]) || is_before_small);
+}
+
+/* Returns the end of the heading's first part. NULL: it has only one part. */
+static const char *find_split(const char *heading, struct splitting how)
+{
+	const char *found = NULL;
+	for (const char *at = heading; *at != '\0' && !(how.is_early && found != NULL); at++) {
+		if (how.at_capital ? begins_word(heading, at) : strchr(SEPARATORS, *at) != NULL) {
+			found = at;
+		}
 	}
 	return found;
 }
 
 static void find_families(
-	struct study *study, struct name_list sources, bool splits_early, struct source_families *families)
+	struct study *study, struct name_list sources, struct splitting how, struct source_families *families)
 {
 	struct arena *arena = &study->draft.arena;
 	for (size_t part = 0; part < PARTS; part++) {
 		struct name_index parts = {0};
 		struct family *all = arena_array(arena, struct family, sources.n);
 		for (size_t i = 0; i < sources.n; i++) {
-			const char *heading = sources.names[i], *separator = find_separator(heading, splits_early);
-			if (separator == NULL) {
+			const char *heading = sources.names[i], *split = find_split(heading, how);
+			if (split == NULL) {
 				continue;
 			}
-			const char *first = draft_format(&study->draft, "%.*s", (int)(separator - heading), heading);
-			families[i].of[part] = &all[name_index_add(&parts, part == PART_FIRST ? first : separator + 1, arena)];
+			const char *first = draft_format(&study->draft, "%.*s", (int)(split - heading), heading);
+			const char *last = how.at_capital ? split : split + 1;
+			families[i].of[part] = &all[name_index_add(&parts, part == PART_FIRST ? first : last, arena)];
 			families[i].of[part]->n_members++;
 		}
 	}
@@ -122,10 +142,10 @@ static void find_families(
 
 /* A heading belongs to a grid if both its parts recur, as in `a_answer`, `a_sec`, `b_answer` and `b_sec`. Finds two columns in one
  * line of the grid that do not follow each other. Returns false if there are none, as with `a_small` and `a_large`. */
-static bool find_unlike_pair(struct study *study, struct name_list sources, bool splits_early, const char *pair[2])
+static bool find_unlike_pair(struct study *study, struct name_list sources, struct splitting how, const char *pair[2])
 {
 	struct source_families *families = arena_array(&study->draft.arena, struct source_families, sources.n);
-	find_families(study, sources, splits_early, families);
+	find_families(study, sources, how, families);
 	for (size_t i = 0; i < sources.n; i++) {
 		struct family *const *own = families[i].of;
 		if (own[PART_FIRST] == NULL || own[PART_FIRST]->n_members < 2 || own[PART_LAST]->n_members < 2) {
@@ -147,11 +167,22 @@ static bool find_unlike_pair(struct study *study, struct name_list sources, bool
 	return false;
 }
 
+static bool find_pair_by_any_splitting(struct study *study, struct name_list sources, const char *pair[2])
+{
+	static const struct splitting all[] = {
+		{}, {.is_early = true}, {.at_capital = true}, {.at_capital = true, .is_early = true}};
+	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
+		if (find_unlike_pair(study, sources, all[i], pair)) {
+			return true;
+		}
+	}
+	return false;
+}
+
 bool study_ask_about_fields(struct study *study, struct name_list sources)
 {
 	const char *pair[2];
-	if (study_has_labels(study) ||
-		!(find_unlike_pair(study, sources, false, pair) || find_unlike_pair(study, sources, true, pair))) {
+	if (study_has_labels(study) || !find_pair_by_any_splitting(study, sources, pair)) {
 		return true;
 	}
 	study_refuse(study,

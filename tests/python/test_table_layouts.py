@@ -95,10 +95,17 @@ class Layouts(Case):
             answers = [name for name in rows[0] if "answer" in name]
             self.assertEqual(self.study(rows, "--truth", "key", "--sources", ",".join(answers))[0], answers)
 
+    def test_a_capital_separates_the_parts_of_a_heading_too(self):
+        for heading in (lambda model, field: field + model.title(), lambda model, field: model.upper() + field.title()):
+            rows = benchmark([0, 1, 2], ["answer", "score"], "{model}/{field}")
+            rows = [{heading(*name.split("/")) if "/" in name else name: row[name] for name in row} for row in rows]
+            self.assert_asks("--sources", rows, "--truth", "key")
+
     def test_a_grid_of_sources_of_one_quantity_is_not(self):
-        names = ["roof_east", "roof_west", "yard_east", "yard_west"]
-        rows = [{name: level(minute, i) for i, name in enumerate(names)} for minute in range(40)]
-        self.assertEqual(self.study(rows)[0], names)
+        for names in (["roof_east", "roof_west", "yard_east", "yard_west"],
+                      ["roofEast", "roofWest", "yardEast", "yardWest"]):
+            rows = [{name: level(minute, i) for i, name in enumerate(names)} for minute in range(40)]
+            self.assertEqual(self.study(rows)[0], names)
 
     def test_the_only_remaining_column_of_a_long_table_has_the_reports(self):
         for rows in (long_table(time=clock, device=probe, pressure=level, fault=lambda m, s: int(m == 5 and s == 1)),
