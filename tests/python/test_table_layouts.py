@@ -107,6 +107,11 @@ class Layouts(Case):
             rows = [{name: level(minute, i) for i, name in enumerate(names)} for minute in range(40)]
             self.assertEqual(self.study(rows)[0], names)
 
+    def test_a_study_of_votes_runs_without_shared_reports(self):
+        rows = benchmark(["yes", "no", "maybe"], ["answer"])
+        for option in "protocol=exchange", "protocol={kind: exchange, rounds: 2}":
+            self.assertEqual(self.study(rows, "--truth", "key", "--set", option)[1]["accuracy"], 1)
+
     def test_the_only_remaining_column_of_a_long_table_has_the_reports(self):
         for rows in (long_table(time=clock, device=probe, pressure=level, fault=lambda m, s: int(m == 5 and s == 1)),
                      long_table(station=probe, altitude=lambda m, s: 100.5 * s, town=lambda m, s: "ab"[s % 2],
