@@ -281,6 +281,15 @@ TEST(items_with_too_few_sources_for_a_liar)
 	only_first_is_idle("workload: {kind: readings, data: few.csv}\naggregator: @", "trimmed-mean", "median", wanted);
 }
 
+/* Multi-Krum would decide nothing with `faulty: 1`, for which it needs five reports. */
+TEST(three_sources_can_be_too_few_for_a_liar)
+{
+	write_file("gaps.csv", "truth,a,b,c,d,e,f,g\n5,5,6,4,,,,\n5,,,,,5,9,6\n");
+	write_file("s.yaml", "protocol: central\nworkload: {kind: readings, data: gaps.csv}\naggregator: multi-krum\n");
+	expect("COLUMNS=999 " RUN "2>&1 | grep 'simply took the mean' >said; cat said", 0, "too few sources");
+	expect("grep -c 'faulty: 1' said", 1, "0\n");
+}
+
 TEST(baselines_get_no_note)
 {
 	notes("attacks: [{kind: targeted, count: 0, from: 900 s}, {kind: honest, count: 1}]", NULL);
