@@ -30,7 +30,19 @@ TEST(rounds_without_a_step_are_not_called_a_divergence)
 	write_file("t.yaml",
 		"validators: 1\nprotocol: central\naggregator: mean\nworkload: {kind: fltrain, server: plain, rounds: 40, population: 20, cohort: 2, answers: {dropout: 0.5}}\n");
 	expect("$SYNOD run t.yaml --kpi accuracy >said 2>&1; grep -c diverged said", 1, "0\n");
-	expect("cat said", 0, "trainings in which some rounds made no step");
+	expect("cat said", 0, "some rounds made no step");
+}
+
+/* In one round, no answer passes from one leaf of a star to another. */
+TEST(votes_without_a_value_are_not_called_a_training)
+{
+	write_file("t.csv", "a,b,c,truth\nx,x,x,x\n,,y,y\n,x,,x\ny,y,y,y\n");
+	write_file("t.yaml",
+		"protocol: {kind: exchange, rounds: 1}\nnetwork: {topology: star}\naggregator: majority\n"
+		"workload: {kind: readings, data: t.csv}\n");
+	expect(
+		"COLUMNS=999 $SYNOD run t.yaml --kpi accuracy 2>&1 | grep '^accuracy:' >said; grep -c training said", 1, "0\n");
+	expect("cat said", 0, "items got no value");
 }
 
 /* The leader sends each request to three followers, so its link carries a little under 1,000 requests per second. */
