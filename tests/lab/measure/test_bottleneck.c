@@ -142,6 +142,8 @@ TEST(names_the_cause_of_congestion)
 		{CONGESTION_NONE, FLOOD(1500) "protocol: raft\nnode: {execute: 2 ms}\n"},
 		{CONGESTION_NONE, FLOOD(1500) "protocol: {kind: hotstuff, batch: 5}\n"},
 		{CONGESTION_NONE, FLOOD(300) "protocol: pbft\nfaults: [{kind: crash, nodes: [0, 1], from: 1 s}]\n"},
+		{CONGESTION_NONE,
+			FLOOD(300) "protocol: {kind: raft, batch: 1}\nmembership: {kind: staking, every: 1, reward: 0}\n"},
 		{CONGESTION_TIMEOUTS,
 			FLOOD(1500) "protocol: {kind: jolteon, view_timeout: 200 ms, timeout_growth: 1, batch: 65536}\n"
 						"network: {transport: {window: 20 kB}}\n"},
