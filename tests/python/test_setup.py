@@ -135,6 +135,12 @@ class Content(Case):
         self.assertEqual(setup_of(network={"latency": "0.01 s", "loss": 0}, node={"send": "0 ms"}), setup_of())
         self.assertIn("window 9", setup_of(defaults={"protocol pbft": {"window": 9}})["system"])
 
+    def test_the_leaders_timeout_is_stated_with_changing_members_too(self):
+        for protocol in "qbft", "raft":
+            crash = {"validators": 7, "protocol": protocol, "faults": [{"kind": "crash", "nodes": [6]}]}
+            timeout = re.search(r"\w+ timeout [^,;)]+", setup_of(**crash)["system"])[0]
+            self.assertIn(timeout, setup_of(**crash, membership="staking")["system"])
+
     def test_keys_behind_a_case_keep_their_owners(self):
         rows = setup_of(zip={"case": ["near", "far"], "validators": [4, 10], "network.latency": ["2 ms", "90 ms"]})
         self.assertRegex(rows["system"], r"near: 4 validators, [^;]* 2 ms; far: 10 validators, [^;]* 90 ms$")
