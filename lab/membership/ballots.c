@@ -1,6 +1,7 @@
 /* The ballots of `membership.votes`. A ballot consists of the votes for one view and instance of a set.
  *
  * 1. Each member keeps a sight of the ballot, with the votes that it has received. It always credits itself.
+ *    A late vote (late_votes.c) counts like one of the protocol.
  * 2. When the sight has a quorum, a grace period begins. It must not begin with the first vote, which an attacker could send
  *    early.
  * 3. Afterwards, the member puts the sight into its next proposal, even if that belongs to a later set.
@@ -310,6 +311,58 @@ void ballots_see_proposal(struct node *seat, uint64_t own_instance, uint64_t vie
 	if (ballots_of(lab_of(seat))->are_cumulative) {
 		find_ballot(lab_of(seat), set_of(seat), view, own_instance, true);
 	}
+}
+
+/* --- Late votes --- */
+
+bool ballots_is_vote_in(const struct lab *lab, const struct message *vote, struct ballot_name name)
+{
+	if (vote->view != name.view) {
+		return false;
+	}
+	if (ballots_of(lab)->are_cumulative) {
+		return vote->instance >= name.instance;
+	}
+	return vote->instance == name.instance || vote->instance == 0;
+}
+
+/* A protocol that votes only by views may still number its blocks. */
+static struct ballot *find_named(struct lab *lab, struct member_set *set, struct ballot_name name)
+{
+	struct ballot *ballot = find_ballot(lab, set, name.view, name.instance, false);
+	return ballot != NULL ? ballot : find_ballot(lab, set, name.view, 0, false);
+}
+
+/* A real member knows them from its protocol. Here, they are those that have received votes of the ballot. */
+uint32_t ballots_collectors(
+	const struct node *node, struct member_set *set, struct ballot_name name, uint32_t *collectors)
+{
+	const struct ballot *ballot = find_named(lab_of(node), set, name);
+	uint32_t n = 0;
+	for (uint32_t i = 0; ballot != NULL && i < node->n_validators; i++) {
+		if (i != node->id && set_has(set, i) && ballot->sights[set->seating.seat_of[i]] != NULL) {
+			collectors[n++] = i;
+		}
+	}
+	return n;
+}
+
+/* It has no kind in the sight, since it cannot conflict with a vote of the protocol. */
+void ballots_hear_late_vote(struct node *node, const struct message *vote)
+{
+	struct lab *lab = lab_of(node);
+	struct member_set *set = (struct member_set *)(uintptr_t)vote->body;
+	struct ballot *ballot = find_named(lab, set, (struct ballot_name){vote->view, vote->instance});
+	if (ballot == NULL || !set_has(set, node->id) || !set_has(set, vote->from) || vote->from == node->id) {
+		return;
+	}
+	const uint32_t seat = set->seating.seat_of[node->id];
+	if (ballot->sights[seat] == NULL || ballot->sights[seat]->is_recorded) {
+		return;
+	}
+	read_arrivals(lab, ballot, seat);
+	add_vote(lab, ballot, seat,
+		&(struct arrival){lab->world.now, 0, (uint16_t)set->seating.seat_of[vote->from], MESSAGE_NONE});
 }
 
 /* --- Records --- */

@@ -28,7 +28,8 @@ struct record {
 struct sent_record {
 	uint32_t first_number, last_number; /* of the messages that carry it */
 	uint32_t n_signatures;
-	struct record *record; /* NULL: it is not pending */
+	struct ballot_name ballot; /* in which the members vote on this proposal */
+	struct record *record;     /* NULL: it is not pending */
 };
 
 struct set_records {
@@ -55,6 +56,7 @@ void evidence_start(struct lab *lab)
 	evidence->leads_since_ns = arena_array(arena, sim_time, n);
 	if (lab->membership->common->votes) {
 		evidence->ballots = ballots_create(lab);
+		late_votes_start(lab);
 	}
 }
 
@@ -136,7 +138,7 @@ void evidence_proposed(struct node *seat, uint64_t own_instance, uint64_t view, 
 }
 
 /* The seat's next proposal carries the record, and so do those that it sends to other members at the same instant. */
-void evidence_sends(const struct node *seat, struct message *message)
+static void attach_record(const struct node *seat, struct message *message)
 {
 	struct set_records *records = set_of(seat)->evidence.records;
 	struct proposer *proposer = records != NULL ? &records->proposers[seat->id] : NULL;
@@ -151,11 +153,24 @@ void evidence_sends(const struct node *seat, struct message *message)
 		record->sent_i = proposer->n_sent;
 		proposer->sent = arena_grow(node_arena(seat), proposer->sent, sizeof(*proposer->sent), proposer->n_sent,
 			proposer->n_sent + 1, &proposer->capacity);
-		proposer->sent[proposer->n_sent++] = (struct sent_record){number, number, record->ballots.n_votes, record};
+		const uint64_t own_instance = record->instance != INSTANCE_NONE ? record->instance - set_of(seat)->base
+																		: message->instance;
+		proposer->sent[proposer->n_sent++] = (struct sent_record){
+			number, number, record->ballots.n_votes, {message->view, own_instance}, record};
 	}
 	proposer->sent[record->sent_i].last_number = number;
 	const uint64_t size = (uint64_t)message->size_bytes + bytes_of(seat, record);
 	message->size_bytes = size < UINT32_MAX ? (uint32_t)size : UINT32_MAX;
+}
+
+void evidence_sends(const struct node *seat, struct message *message)
+{
+	const struct membership *membership = membership_of(seat);
+	if (membership->evidence->ballots != NULL && role_of(membership, message) == ROLE_VOTE) {
+		late_votes_see_vote(seat, message);
+	} else {
+		attach_record(seat, message);
+	}
 }
 
 /* --- Receiving --- */
@@ -198,12 +213,15 @@ uint32_t evidence_n_signatures(const struct member_set *set, const struct messag
 }
 
 /* More than f members include an honest one, whose signed vote tells when it got the proposal. */
-static void hear_proposal(const struct node *node, const struct member_set *set, const struct message *message)
+static void hear_proposal(struct node *node, struct member_set *set, const struct message *message)
 {
 	const struct sent_record *sent = record_in(set, message);
 	struct record *record = sent != NULL ? sent->record : NULL;
 	if (record != NULL && ++record->n_holders == set->n_faulty + 1) {
 		record->spread_ns = node->world->now;
+	}
+	if (sent != NULL && membership_of(node)->evidence->ballots != NULL) {
+		late_votes_owe(node, set, sent->ballot);
 	}
 }
 

@@ -6,6 +6,7 @@
  *
  *   block_records.c   the records, their costs, and the facts that a review gets
  *   ballots.c         the votes that each member has received, until a record has them
+ *   late_votes.c      the votes on proposals that a member's protocol has passed over
  *   failed_turns.c    the turns that have ended in a timeout
  *
  * The functions need membership->evidence. The indices of records and ballots live in the arena of their set. All else is in
@@ -20,6 +21,11 @@ struct recorded_ballots {
 	struct recorded_ballot *list;
 	size_t capacity;
 	uint32_t n, n_votes;
+};
+
+/* Within a set. */
+struct ballot_name {
+	uint64_t view, instance;
 };
 
 /* A vote that a member has received. */
@@ -62,6 +68,8 @@ struct member_evidence {
 	uint32_t *record_bytes; /* by instance, if blocks record votes */
 	size_t bytes_capacity;
 	struct ballots *ballots; /* NULL: blocks record no votes */
+	struct owed_votes *owed; /* by validator, if blocks record votes */
+	uint32_t *collectors;    /* room for the receivers of a late vote */
 	struct record *free_records;
 	struct suspicion *suspicions, *free_suspicions;
 };
@@ -107,6 +115,11 @@ void evidence_take(struct lab *lab, struct member_facts *facts);
 /* ballots.c */
 struct ballots *ballots_create(struct lab *lab);
 void ballots_hear_vote(struct node *node, struct member_set *set, const struct message *vote);
+void ballots_hear_late_vote(struct node *node, const struct message *vote);
+bool ballots_is_vote_in(const struct lab *lab, const struct message *vote, struct ballot_name name);
+/* Lists the other validators to which the protocol sends the votes of this ballot, and returns their number. */
+uint32_t ballots_collectors(
+	const struct node *node, struct member_set *set, struct ballot_name name, uint32_t *collectors);
 void ballots_see_proposal(struct node *seat, uint64_t own_instance, uint64_t view);
 /* Takes the ballots that are due for the seat's next proposal. `recorded` must be empty, and keeps its memory. */
 void ballots_record(struct node *seat, struct recorded_ballots *recorded);
@@ -114,6 +127,13 @@ void ballots_record(struct node *seat, struct recorded_ballots *recorded);
 void ballots_withdraw(struct recorded_ballots recorded);
 /* Adds those to the facts that no earlier block has recorded. */
 void ballots_count(struct lab *lab, struct recorded_ballots recorded);
+
+/* late_votes.c */
+void late_votes_start(struct lab *lab);
+/* The validator has received this ballot's proposal. Call it before the protocol handles the message. */
+void late_votes_owe(struct node *node, struct member_set *set, struct ballot_name ballot);
+/* The seat's protocol is about to send the vote. */
+void late_votes_see_vote(const struct node *seat, const struct message *vote);
 
 /* failed_turns.c. These need a protocol with `awaited_leader`. */
 /* Call it before the protocol handles the timer. */

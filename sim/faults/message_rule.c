@@ -24,7 +24,7 @@ static const struct param params[] = {
 			"message types to which the rule applies, or `all`. Use the protocol's own types (see `synod list "
 			"PROTOCOL`), or the client messages request, reply, hint and read. A mempool adds the types "
 			"submission, batch, batch-ack, batch-fetch, batch-copy, primary-header, primary-vote and "
-			"primary-certificate. `membership` adds handover, members, members-query, history-fetch and history. With `groups`, the protocols' types begin with `upper-` or `group-`. A name that ends with `*`, such as `group-*`, selects all types with that beginning"},
+			"primary-certificate. `membership` adds handover, members, members-query, history-fetch, history and late-vote. With `groups`, the protocols' types begin with `upper-` or `group-`. A name that ends with `*`, such as `group-*`, selects all types with that beginning"},
 	FAULT_NODES(struct fault_rule, from, "from_nodes", PARAM_CLIENTS,
 		"senders whose messages the rule matches. List validators or clients (such as `client 0`), or write "
 		"`leader` for the leader at that time. By default, all senders match, including clients"),

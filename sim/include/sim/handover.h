@@ -12,6 +12,7 @@ enum handover_kind {
 	HANDOVER_QUERY,      /* asks whether there is a later set */
 	HANDOVER_FETCH,      /* the sender lacks batches before the set */
 	HANDOVER_HISTORY,    /* the answer to a fetch */
+	HANDOVER_LATE_VOTE,  /* a vote that only the blocks' records count; `view` and `instance` are those of its ballot */
 	HANDOVER_KINDS_END
 };
 
@@ -20,9 +21,15 @@ static inline bool handover_has_kind(unsigned kind)
 	return kind >= HANDOVER_DONE && kind < HANDOVER_KINDS_END;
 }
 
+static inline enum message_role handover_kind_role(unsigned kind)
+{
+	return kind == HANDOVER_LATE_VOTE ? ROLE_VOTE : ROLE_OTHER;
+}
+
 static inline const char *handover_kind_name(unsigned kind)
 {
-	static const char *const names[] = {"handover", "members", "members-query", "history-fetch", "history"};
+	static const char *const names[] = {
+		"handover", "members", "members-query", "history-fetch", "history", "late-vote"};
 	assert(handover_has_kind(kind));
 	return names[kind - HANDOVER_DONE];
 }

@@ -29,6 +29,48 @@ TEST(honest_validators_miss_no_votes_around_handovers)
 	assert_all_vote("{kind: pbft, window: 64}", 2);
 }
 
+/* A leader needs 32 ms for each copy of a single request, so the last members get a proposal after the others' quorum. */
+#define NARROW_LINKS "network: {latency: 2 ms, bandwidth: 5 Mbit/s}\n"
+#define SCATTERED_DELAYS "network: {latency: {kind: exponential, mean: 5 ms}}\n"
+
+static struct outcome *run_with_stragglers(const char *protocol, const char *network)
+{
+	return run_text("validators: 10\nprotocol: %s\n%s" RECORDED
+					"workload: {kind: requests, clients: 2, size: 20 kB}\nstop: {items: 100}\n"
+					"membership: {kind: reputation, every: 6, order: lot, rate: 0.01, slash: 0}\n",
+		protocol, network);
+}
+
+TEST(a_member_that_the_quorum_has_overtaken_misses_no_vote)
+{
+	for (size_t i = 0; i < 2 * N_PROTOCOLS; i++) {
+		struct outcome *outcome = run_with_stragglers(protocols[i / 2], i % 2 ? NARROW_LINKS : SCATTERED_DELAYS);
+		const double n_votes = member_sum(outcome, "voted", 0, 9);
+		assert_true(n_votes > 0);
+		assert_true(member_sum(outcome, "missed", 0, 9) <= n_votes / 500);
+		assert_true(member_sum(outcome, "equivocated", 0, 9) == 0);
+		outcome_close(outcome);
+	}
+}
+
+/* Validator 9 gets each proposal last. Without a stake, it never leads, and so cannot credit itself. */
+TEST(late_votes_do_not_cover_for_an_absent_member)
+{
+	static const char text[] =
+		"validators: 10\nprotocol: %s\n" NARROW_LINKS "%s\n" RECORDED
+		"workload: {kind: requests, size: 20 kB, clients: 1}\nstop: {items: 60}\n"
+		"membership: {kind: reputation, every: 4, order: lot}\nstakes: [1, 1, 1, 1, 1, 1, 1, 1, 1, 0]\n";
+	static const char *const troubles[] = {"attacks: [{kind: withhold, nodes: [9]}]",
+		"attacks: [{kind: silent, nodes: [9]}]", "faults: [{kind: crash, nodes: [9]}]",
+		"faults: [{kind: rule, from_nodes: [9], action: drop}]"};
+	for (size_t i = 0; i < 2 * 4; i++) {
+		struct outcome *outcome = run_text(text, i % 2 ? "tendermint" : "jolteon", troubles[i / 2]);
+		assert_true(member_sum(outcome, "missed", 9, 9) > 0);
+		assert_true(member_sum(outcome, "voted", 9, 9) + member_sum(outcome, "missed", 0, 8) == 0);
+		outcome_close(outcome);
+	}
+}
+
 /* These protocols in Lua rebuild their batches, and vote by views. */
 TEST(scripts_record_votes_too)
 {
