@@ -178,8 +178,7 @@ const struct fact_trait fact_traits[] = {
 	{"loses stored data", "A fault erases data that a disk has reported as written."},
 	{"assumes reliable links", "A protocol needs each message between correct validators to arrive exactly once."},
 	{"adds retransmission",
-		"A protocol's design assumes reliable links, and its implementation recovers lost messages in a way of its own. The output "
-		"says so if messages are lost at random."},
+		"A protocol's design assumes reliable links, and its implementation recovers lost messages in a way of its own."},
 	{"only takes turns", "A protocol's leaders follow a fixed schedule, and it never elects one in place of another."},
 	{"votes three times in each view",
 		"A protocol's view takes eight message delays, so a slow leader must leave twice the usual time before the timeout."},

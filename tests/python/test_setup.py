@@ -188,6 +188,12 @@ class Content(Case):
         self.assertNotIn("workload.rounds", run(training))
         self.assertIn(" 7 rounds", stored()["workload"])
 
+    def test_a_file_is_stated_without_its_folder(self):
+        Path("private").mkdir()
+        Path("private/t.csv").write_text("a,b,c,d\n1.5,2,3,4\n")
+        stated = setup_of(workload={"kind": "readings", "data": "private/t.csv"})["workload"]
+        self.assertIn("file t.csv", stated)
+
     def test_plugins_of_a_user_need_no_special_names(self):
         Path("pick.lua").write_text('local k = parameter("nth", 1, "place")\nfunction aggregate(p) return p[k] end\n')
 
