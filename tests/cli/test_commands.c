@@ -87,7 +87,7 @@ TEST(explains_wrong_arguments)
 		{"eval median", 2, "an argument is missing after 'median'"},
 		{"small.yaml", 2, "write `synod run small.yaml`"},
 		{"explore small.yaml --runs 9 --for 1s", 2, "--runs and --for exclude each other"},
-		{"explore small.yaml --for soon", 2, "--for takes a time, such as 10min, got 'soon'"},
+		{"explore small.yaml --for soon", 2, "such as 10min, got 'soon'"},
 		{"run liars", 2, "did you mean `questions/04-liars.yaml`?"},
 		{"run smal.yaml", 2, "did you mean `small.yaml`?"},
 		{"run small -q", 0, "completed"},

@@ -47,7 +47,7 @@ static void compare_with_grid(const char *aggregator)
 {
 	struct study *study = study_open(FRAME, aggregator);
 	struct worst_case found;
-	search(study, 600, 2, &found);
+	search(study, 1000, 2, &found);
 	double worst = 0;
 	for (int percent = 50; percent <= 200; percent += 5) {
 		char attacks[100];

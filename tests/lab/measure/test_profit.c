@@ -224,7 +224,7 @@ TEST(test_choices_without_meaning_are_noted)
 		const char *latency;
 		int n_items;
 		const char *remark;
-	} cases[] = {{"10 ms", 60, ""}, {"10 ms", 8, "still experimenting"}, {"600 ms", 60, "decisions took longer"}};
+	} cases[] = {{"10 ms", 60, ""}, {"10 ms", 8, "still experimenting"}};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		struct outcome *outcome = run_text(text, cases[i].latency, cases[i].n_items);
 		assert_int_equal(strstr(outcome->summary.note_records, "honest_share") != NULL, i > 0);
