@@ -3,6 +3,7 @@
 #ifndef SIM_LATENCY_DRAW_H
 #define SIM_LATENCY_DRAW_H
 
+#include "engine/listed_draws.h"
 #include "latency_models.h"
 #include "sim/param.h"
 #include "sim/real.h"
@@ -13,17 +14,20 @@ const struct csv_table *regions_builtin(const char *name);
 
 /* Receivers are handled in pieces of this size, so that their numbers stay in the first-level cache. */
 #define CHUNK 256
+static_assert(CHUNK <= RANDOM_LISTED_MAX);
 
 #define P999 0.999
 
-/* One distribution of random numbers: for a single receiver, and for n consecutive ones. */
+/* One distribution of random numbers: for a single receiver, for n consecutive ones, and for n listed ones. */
 struct drawing {
 	double (*at)(struct random_key key, uint64_t counter, uint32_t index);
 	void (*from)(struct random_key key, uint64_t counter, uint32_t first, double *out, uint32_t n);
+	void (*listed)(struct random_key key, uint64_t counter, const uint32_t *indices, double *out, uint32_t n);
 };
 
-static const struct drawing drawing_units = {random_unit_at, random_units_from};
-[[maybe_unused]] static const struct drawing drawing_normals = {random_normal_at, random_normals_from};
+static const struct drawing drawing_units = {random_unit_at, random_units_from, random_units_listed};
+[[maybe_unused]] static const struct drawing drawing_normals = {
+	random_normal_at, random_normals_from, random_normals_listed};
 
 /* Draws the numbers of one piece of the receivers i, i + 1, ... of n, and returns its size. `to` lists the
  * receivers; NULL: 0 .. n - 1. Receivers with close numbers are drawn as a vector over their range, since the
@@ -45,6 +49,11 @@ static inline uint32_t draw_piece(const struct drawing *drawing, struct random_k
 	}
 	uint32_t span = to[n_piece - 1] - first + 1;
 	if (span > 2 * n_piece || span == 1) {
+		if (n_left >= RANDOM_LISTED_MIN) {
+			n_piece = n_left < CHUNK ? n_left : CHUNK;
+			drawing->listed(key, number, to, out, n_piece);
+			return n_piece;
+		}
 		for (uint32_t k = 0; k < n_piece; k++) {
 			out[k] = drawing->at(key, number, to[k]);
 		}

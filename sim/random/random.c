@@ -1,6 +1,7 @@
 #include "sim/random.h"
 
 #include "engine/draws.h"
+#include "engine/listed_draws.h"
 #include "philox.h"
 #include "sim/real.h"
 #include "ziggurat.h"
@@ -209,6 +210,17 @@ static void normals_plain(struct random_key key, uint64_t counter, uint32_t firs
 	}
 }
 
+/* The words of listed indices, which need not be neighbours. */
+static void listed_words_plain(
+	struct random_key key, uint64_t counter, const uint32_t *indices, uint64_t *out, uint32_t n)
+{
+	for (uint32_t i = 0; i < n; i++) {
+		uint64_t words[2];
+		philox(key, counter, indices[i] / 2, 0, words);
+		out[i] = words[indices[i] % 2];
+	}
+}
+
 #ifdef __x86_64__
 /* Returns the position of the first word in the buffer. */
 static inline PHILOX_AVX2 const uint64_t *words_avx2(
@@ -273,6 +285,22 @@ static PHILOX_AVX2 void normals_avx2(struct random_key key, uint64_t counter, ui
 	}
 }
 
+static PHILOX_AVX2 void listed_words_avx2(
+	struct random_key key, uint64_t counter, const uint32_t *indices, uint64_t *out, uint32_t n)
+{
+	const __m256i counters = _mm256_set1_epi64x((long long)counter);
+	for (uint32_t done = 0; done < n; done += 4) {
+		const uint32_t i = done + 4 <= n ? done : n - 4; /* the last pass overlaps the one before */
+		const __m256i four = _mm256_cvtepu32_epi64(_mm_loadu_si128((const __m128i *)(const void *)(indices + i)));
+		uint64_t words[8];
+		philox_lanes(key, counters, _mm256_srli_epi64(four, 1), words);
+#pragma GCC unroll 4
+		for (uint32_t k = 0; k < 4; k++) {
+			out[i + k] = words[2 * k + indices[i + k] % 2];
+		}
+	}
+}
+
 /* Two blocks of each counter, which is the size of one vector pass. */
 static PHILOX_AVX2 void normals_two_avx2(struct random_key key, uint64_t counter, double out[8])
 {
@@ -289,6 +317,7 @@ static PHILOX_AVX2 void normals_two_avx2(struct random_key key, uint64_t counter
 #define units_avx2 units_plain
 #define normals_avx2 normals_plain
 #define normals_two_avx2 normals_two_plain
+#define listed_words_avx2 listed_words_plain
 #endif
 
 static void normals_two_plain(struct random_key key, uint64_t counter, double out[8])
@@ -319,6 +348,32 @@ void random_normals_from(struct random_key key, uint64_t counter, uint32_t first
 	}
 	n_draws++;
 	(HAS_VECTORS ? normals_avx2 : normals_plain)(key, counter, first, out, n);
+}
+
+static void listed_words(struct random_key key, uint64_t counter, const uint32_t *indices, uint64_t *out, uint32_t n)
+{
+	static_assert(RANDOM_LISTED_MIN >= 4, "a vector pass reads four indices");
+	assert(n >= RANDOM_LISTED_MIN && n <= RANDOM_LISTED_MAX);
+	n_draws++;
+	(HAS_VECTORS ? listed_words_avx2 : listed_words_plain)(key, counter, indices, out, n);
+}
+
+void random_units_listed(struct random_key key, uint64_t counter, const uint32_t *indices, double *out, uint32_t n)
+{
+	uint64_t words[RANDOM_LISTED_MAX];
+	listed_words(key, counter, indices, words, n);
+	for (uint32_t i = 0; i < n; i++) {
+		out[i] = unit_of(words[i]);
+	}
+}
+
+void random_normals_listed(struct random_key key, uint64_t counter, const uint32_t *indices, double *out, uint32_t n)
+{
+	uint64_t words[RANDOM_LISTED_MAX];
+	listed_words(key, counter, indices, words, n);
+	for (uint32_t i = 0; i < n; i++) {
+		out[i] = normal_of(words[i], key, counter, indices[i]);
+	}
 }
 
 void random_units_at(struct random_key key, uint64_t counter, double *out, uint32_t n)

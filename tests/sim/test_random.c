@@ -1,3 +1,4 @@
+#include "engine/listed_draws.h"
 #include "philox.h"
 #include "sim/random.h"
 
@@ -135,6 +136,25 @@ TEST(test_ziggurat_table)
 	for (int i = 0; i < ZIGGURAT_LAYERS; i++) {
 		double inside = x[i + 1] / x[i] * 0x1p53;
 		assert_near((double)ziggurat_layers[i].inside, inside, 3);
+	}
+}
+
+TEST(test_lists_hold_the_single_draws)
+{
+	const struct random_key key = random_key_make(5, RANDOM_LATENCY, 3);
+	uint32_t indices[RANDOM_LISTED_MAX];
+	double normals[RANDOM_LISTED_MAX], units[RANDOM_LISTED_MAX];
+	for (uint32_t n = RANDOM_LISTED_MIN; n <= RANDOM_LISTED_MAX; n++) {
+		const uint64_t counter = (uint64_t)n << 28;
+		for (uint32_t i = 0; i < n; i++) {
+			indices[i] = (n + 7919 * i) % 10007;
+		}
+		random_normals_listed(key, counter, indices, normals, n);
+		random_units_listed(key, counter, indices, units, n);
+		for (uint32_t i = 0; i < n; i++) {
+			assert_true(normals[i] == random_normal_at(key, counter, indices[i]));
+			assert_true(units[i] == random_unit_at(key, counter, indices[i]));
+		}
 	}
 }
 
