@@ -49,7 +49,8 @@ struct mandate {
 };
 
 struct group {
-	struct seating seating;
+	struct seating seating;                                            /* first, so that a seat leads here */
+	void (*receive)(struct node *seat, const struct message *message); /* of its protocol */
 	struct mandate mandate;
 	uint32_t quorum, reply_quorum;
 	uint32_t probes_per_test;
@@ -68,6 +69,14 @@ struct group_member {
 	bool has_represented;
 };
 
+/* Counts the members of each group in a set of validators. Successive questions concern nearly the same set, so it keeps the
+ * last one, and counts only the differences. */
+struct tally {
+	uint64_t *validators;
+	int32_t *n_missing;  /* by group: the members that it lacks for its threshold; negative: it has more */
+	uint32_t n_complete; /* groups that lack none */
+};
+
 enum layer { LAYER_UPPER, LAYER_INNER, LAYERS };
 
 struct groups {
@@ -79,9 +88,9 @@ struct groups {
 	struct group_member *members; /* by validator */
 	struct protocol_forgery forgeries[LAYERS];
 	unverified_in unverified[LAYERS]; /* NULL: receivers verify all that a message shows */
+	struct tally ordering, replying;  /* against the groups' quorums and reply quorums */
 	uint32_t quorum;                  /* of representatives */
 	uint32_t n_replying;              /* groups */
-	uint32_t n_fewest;                /* no smaller set of validators is a quorum */
 	uint32_t n_signatures;            /* in a certificate; 0: members take their representative's word */
 	bool aggregates;                  /* these signatures are aggregated into one */
 };

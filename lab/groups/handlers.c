@@ -189,6 +189,17 @@ static void receive(struct node *node, const struct message *message)
 	}
 }
 
+/* The same for a multicast that the engine has unwrapped once for all members. */
+static void receive_in_group(struct node *seat, const struct message *own)
+{
+	const struct group *group = (const struct group *)seat->seating;
+	group->receive(seat, own);
+	const uint32_t id = group->seating.members[seat->id];
+	if (has_work(&groups_of(seat)->members[id], id)) {
+		settle(&seat->world->nodes[id]);
+	}
+}
+
 /* Members check the certificate of a decision instead of the signatures of its requests. */
 static struct unverified unverified(struct node *node, const struct message *message)
 {
@@ -287,6 +298,11 @@ static bool shares_views(const void *settings)
 void handlers_wrap(struct groups *groups)
 {
 	const struct protocol *both = &groups->layers->both;
+	for (struct group *group = groups->list; group < groups->list + groups->layers->n_groups; group++) {
+		group->receive = groups->layers->inner->receive;
+		group->seating.short_way = receive_in_group;
+		group->seating.long_way = receive;
+	}
 	groups->of_validators = (struct protocol){.plugin = both->plugin,
 		.byzantine = both->byzantine,
 		.ordered = true,

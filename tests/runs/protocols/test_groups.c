@@ -190,6 +190,30 @@ TEST(rules_select_layers)
 	}
 }
 
+/* A uniform delay of no width sends each copy by itself, whereas a constant one delivers a multicast in one event. */
+TEST(a_multicast_in_one_event_changes_nothing)
+{
+	static const char *const troubles[] = {"", "faults: [{kind: crash, nodes: [1, 7], from: 125 ms, until: 900 ms}]",
+		"attacks: [{kind: equivocate, nodes: [0, 6]}]", "attacks: [{kind: silent, nodes: [2, 9]}]"};
+	static const char *const text = "validators: 22\nprotocol: pbft\ngroups: {count: 5, protocol: %s}\n"
+									"network: {latency: %s}\nworkload: {kind: requests, clients: 3}\n"
+									"stop: {items: 30}\n%s\n";
+	static const char *const kpis[] = {"messages_per_instance", "latency_mean_s", "throughput_per_s"};
+	for (size_t inner = 0; inner < N_PROTOCOLS; inner++) {
+		for (size_t i = 0; i < sizeof(troubles) / sizeof(troubles[0]); i++) {
+			struct outcome *joint = run_text(text, protocols[inner], "10 ms", troubles[i]);
+			struct outcome *single = run_text(
+				text, protocols[inner], "{kind: uniform, min: 10 ms, max: 10 ms}", troubles[i]);
+			assert_verdict(joint, "completed");
+			for (size_t k = 0; k < sizeof(kpis) / sizeof(kpis[0]); k++) {
+				assert_near(kpi(joint, kpis[k]), kpi(single, kpis[k]), 0);
+			}
+			outcome_close(joint);
+			outcome_close(single);
+		}
+	}
+}
+
 static bool is_accepted(const char *upper, const char *groups, const char *more)
 {
 	struct study *study = study_try(
