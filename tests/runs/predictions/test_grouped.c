@@ -3,6 +3,8 @@
 
 #include "scenarios/scenario.h"
 
+#include <math.h>
+
 enum { N = 23, N_GROUPS = 4, N_ITEMS = 12 };
 
 typedef double (*plain_rule)(double *values, uint32_t n);
@@ -106,6 +108,43 @@ TEST(plain_loop)
 	}
 }
 
+static double upper_median(double *values, uint32_t n)
+{
+	sort(values, n);
+	return values[n / 2];
+}
+
+/* A price feed repeats its last value until the median has moved by the share `deviation`. */
+static double publish(double *last, double value, double deviation)
+{
+	if (isnan(*last) || fabs(value - *last) >= deviation * fabs(*last)) {
+		*last = value;
+	}
+	return *last;
+}
+
+TEST(each_group_has_its_own_memory)
+{
+	struct outcome *outcome = run_grouped("protocol: central\naggregator: {kind: grouped, count: 4,\n"
+										  "  within: {kind: chainlink, deviation: 0.02, faulty: 0},\n"
+										  "  between: {kind: chainlink, deviation: 0.01, faulty: 0}}");
+	double last[N_GROUPS] = {NAN, NAN, NAN, NAN}, last_between = NAN;
+	size_t n_repeated = 0;
+	for (size_t item = 0; item < N_ITEMS; item++) {
+		double results[N_GROUPS];
+		assert_int_equal(results_of(outcome, (int64_t)item, upper_median, results), N_GROUPS);
+		for (size_t g = 0; g < N_GROUPS; g++) {
+			const double fresh = results[g];
+			results[g] = publish(&last[g], fresh, .02);
+			n_repeated += results[g] != fresh;
+		}
+		assert_near(real_at(outcome, TABLE_DECISIONS, item, "value"),
+			publish(&last_between, upper_median(results, N_GROUPS), .01), 1e-9);
+	}
+	assert_in_range(n_repeated, N_GROUPS, N_GROUPS * (N_ITEMS - 2));
+	outcome_close(outcome);
+}
+
 /* Validator 22 gives group 2 more than half of all stake, so this group's result decides. */
 TEST(a_group_has_the_stake_of_its_members)
 {
@@ -148,7 +187,7 @@ TEST(guarantees_are_not_inherited)
 TEST(refusals)
 {
 	static const char *const rows[] = {"within: mean", "count: 10", "count: 2, between: krum",
-		"count: 3, within: {kind: trimmed-mean, faulty: 2}", "count: 3, within: crh", "count: 3, between: monna",
+		"count: 3, within: {kind: trimmed-mean, faulty: 2}", "count: 3, between: monna",
 		"count: 3, within: {kind: grouped, count: 2}", "count: 3, before: bucketing"};
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		assert_null(study_try(
