@@ -95,9 +95,10 @@ static bool repeats(const struct key_path *path, const char *name)
 	return path != NULL;
 }
 
-/* Searches a table and the tables of all plugins that it can refer to. */
-static void search(
-	struct words *out, const struct param *table, const char *key, const struct key_path *path, unsigned depth)
+/* Searches a table and the tables of all plugins that it can refer to. The table belongs to a plugin of the registry `own`,
+ * whose further tables are searched anyway. */
+static void search(struct words *out, const struct registry *own, const struct param *table, const char *key,
+	const struct key_path *path, unsigned depth)
 {
 	for (const struct param *param = table; param && param->name; param++) {
 		const struct key_path at = {path, param->name, 0};
@@ -113,8 +114,8 @@ static void search(
 			continue;
 		}
 		add_registry(out, param->registry, key, &at);
-		for (size_t i = 0; param->registry->plugins[i]; i++) {
-			search(out, param->registry->plugins[i]->params, key, &at, depth + 1);
+		for (size_t i = 0; param->registry != own && param->registry->plugins[i]; i++) {
+			search(out, param->registry, param->registry->plugins[i]->params, key, &at, depth + 1);
 		}
 	}
 }
@@ -145,7 +146,7 @@ static void suggest_place(
 		}
 	}
 	struct words found = {.swept = swept ? key : NULL};
-	search(&found, all_keys, key, NULL, 0);
+	search(&found, NULL, all_keys, key, NULL, 0);
 	if (found.n) {
 		snprintf(out, size, swept ? "write %s" : "it belongs under %s", found.text);
 	}

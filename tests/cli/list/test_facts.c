@@ -155,7 +155,9 @@ TEST(unknown_keys_of_faults_get_the_right_hint)
 {
 	check("workload: kv\nfaults: [{kind: crash, count: 1}]", 1, "name the validators with `nodes`");
 	check("workload: kv\nfaults: [{kind: cut, to: [1]}]", 1, "it is called `to_nodes` or `until` here");
-	check("workload: kv\nstop: {count: 1}", 1, "it belongs under node.like (tiers), attacks, attacks.among\n");
+	check("workload: kv\nstop: {count: 1}", 1,
+		"node.like (tiers), aggregator (grouped), aggregator.within (grouped), aggregator.between (grouped), attacks, "
+		"attacks.among\n");
 }
 
 TEST(a_fraction_of_validators_is_no_fraction_of_the_stake)
