@@ -338,6 +338,9 @@ enum ruling law_of_servers(struct attempt *attempt)
 	if (warns_of_rule(&attempt->before)) {
 		return discard(attempt, "`check` says that the rule differs under `exchange`");
 	}
+	if (trains && depends_on_order(attempt)) {
+		return discard(attempt, "the rounding of gradients may decide a tie");
+	}
 	draft_put(draft, "protocol", "central");
 	const enum ruling ran = run_both(attempt, true);
 	if (ran != LAW_HOLDS) {
