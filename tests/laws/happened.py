@@ -91,7 +91,7 @@ def law_of_happened(rng: random.Random, synod: Program, seen: Counter) -> list[s
             failures.append(f"{name} is wrong about the start: {text}")
         if sort == "late" and re.search("runs (also )?have an? |Grey marks", text):
             failures.append(f"{name} describes what never began: {text}")
-        if sort == "lasting" and "50 s" in text:
+        if sort == "lasting" and "50 s" in text.replace("until 50 s)", ""):  # the setup has the planned end
             failures.append(f"{name} describes an end that never came: {text}")
         if name.endswith(".gp") and len(text.replace(" %", "%").split()) > 100:
             failures.append(f"{name} has more than 100 words: {text}")

@@ -26,7 +26,7 @@ NUMBER = r"-?\d+\.?\d*(?:e[-+]?\d+)?"
 OF_POINTS = ("line", "scaling", "pareto", "cost", "availability", "accuracy", "severity", "heat", "scatter", "panels",
              "box", "violin")
 # These kinds have no axis with a KPI: they show who is a member, and the ranks of keys.
-WITHOUT_KPI = ("seats", "influence")
+WITHOUT_KPI = ("stakes", "seats", "influence")
 Block = tuple[str, np.ndarray]
 
 
@@ -189,7 +189,7 @@ class Result:
         self.of_points("LaTeX", " ".join(label.split()), [it[1] for it in numbers if it], kpi, self.means,
                        .51 * 10 ** (1 - digits))
 
-    def errors(self) -> None:
+    def recorded_errors(self) -> None:
         """Rule 4."""
         if self.scenario["record"][-1:] != ["readings"]:
             return
@@ -211,6 +211,12 @@ class Result:
                 if "warmup" not in self.scenario or column != "latency_mean_s":
                     mean = np.average(windows[column], weights=windows.accepted_per_s * windows.length_s)
                     self.of_kpi("series", label, mean * scale, self.runs.loc[[run]])
+
+    def errors(self, run: int) -> None:
+        table = self.table("series", run)
+        for label, _, _, y in self.curves("errors", "-w", f"run={run}"):
+            values = y / name_and_scale(label)[1]
+            self.expect("errors", any(are_among(values, table[it]) for it in table), f"`{label}` is no column")
 
     def rounds(self, run: int) -> None:
         for label, _, _, y in self.curves("rounds", "-w", f"run={run}"):
@@ -295,9 +301,9 @@ def law_of_labels(rng: random.Random, synod: Program, number: int, seen: Counter
     for kind in (it for it in kinds if it in OF_POINTS and (study != "sample" or it == "scatter")):
         for kpi in kpis + [None] * (study not in ("search", "sample")):
             result.points(kind, kpi)
-    result.errors()
+    result.recorded_errors()
     run = rng.randrange(len(result.runs))
     for kind in (it for it in kinds if it not in OF_POINTS + WITHOUT_KPI):
-        if kind != "series" or kind in scenario["record"]:
+        if kind not in ("series", "errors") or "series" in scenario["record"]:
             getattr(result, kind.replace("-", "_"))(run)  # a new kind needs a check
     return [f"{study}: {failure}" for failure in dict.fromkeys(result.failures)]

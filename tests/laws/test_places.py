@@ -92,7 +92,7 @@ def draw_scenario(rng, workload):
     keys = {"validators": n, "protocol": rng.choice(PROTOCOLS), "seed": rng.randrange(10**6),
             "workload": {"kind": workload, **WORKLOADS[workload]}, "stop": {"items": N_ITEMS},
             "network": {"latency": {"kind": "lognormal", "median": "10 ms", "sigma": rng.choice([0.1, 0.8])}},
-            "replications": rng.randint(1, 2), "attacks": [{"kind": "random", "nodes": [n - 1]}]}
+            "replications": rng.randint(1, 2), "attacks": [{"kind": "random", "nodes": [n - 1]}], "record": []}
     if workload != "fltrain":
         keys["record"] = ["decisions", "predictions"]
         keys["scorer"] = rng.choice(["none", "mad", "z-score", "reputation"])

@@ -86,8 +86,8 @@ if __name__ == "__main__":
     for number in range(first, first + n_cases):
         last = check(number)
     # The axis of `survival` is a duration. `seats` has no windows, and cli/member_outputs checks its exact times.
-    # `errors` has the windows of `series`, and `stakes` the times of `seats`.
+    # `errors` has the windows of `series`.
     over_time = re.findall(r"^  (\S+) .*(?:over time|time windows)", last.call("plot", "--list"), re.MULTILINE)
-    assert set(over_time) == {*SETTINGS, "survival", "seats", "errors", "stakes"}, over_time
+    assert set(over_time) == {*SETTINGS, "survival", "seats", "errors"}, over_time
     print("curves that show the crash:", dict(seen))
     assert n_cases < 16 or all(seen[kind] for kind in SETTINGS)

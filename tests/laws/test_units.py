@@ -24,7 +24,7 @@ def error_and_named(rows, factor, aggregator, vector):
     study = Study({"protocol": protocol, "aggregator": aggregator,
                    "workload": {"kind": "readings", "data": "t.csv", "quorum": "n", **(vector or {"sd": SDS})}},
                   {"t.csv": scaled})
-    named = re.findall(r"^summary\.values\.aggregator\.(?!faulty)(\w+)\t(\d[\d.e+-]*)\t",
+    named = re.findall(r"^summary\.values\.aggregator\.(?!faulty|count)(\w+)\t(\d[\d.e+-]*)\t",
                        study.call("show", "s.h5", "--settings"), re.MULTILINE)
     return study.table()[0]["mae"] / factor, named
 

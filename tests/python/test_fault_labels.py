@@ -280,7 +280,7 @@ class Outputs(Case):
         self.assertRegex(story, r"off +90.5 +yes")
         self.assertRegex(story, r"counted: +4 sound and 1 faulty reports")
         self.assertRegex(story, r"cause: +Faulty reports were counted")
-        self.assertIn("sound flagged", shell("COLUMNS=999 synod run s.yaml --set scorer=reputation --long"))
+        self.assertIn("faulty removed", shell("COLUMNS=999 synod run s.yaml --set scorer=reputation"))
         shell("synod run s.yaml -o s.h5 && synod plot s.h5 --kind seats -o seats.png")
         script = Path("seats.gp").read_text()
         self.assertIn("faulty member", script)
