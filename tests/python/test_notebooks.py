@@ -66,7 +66,7 @@ def mistakes():
         (lambda: result["latency_mean_s"], r'is a column.*result.runs\["latency_mean_s"\]'),
         (lambda: result.groupby("validators"), "no attribute `groupby`: write result.runs.groupby"),
         (lambda: result.to_hdf("r.h5"), "no attribute `to_hdf`.*output="),
-        (lambda: result["series"], "series.*record"),
+        (lambda: result["transactions"], "transactions.*record"),
         (lambda: result.stats("latancy_mean_s"), "latancy_mean_s.*latency_mean_s"),
         (lambda: result.plot("box", kpis="messages"), "unknown keyword `kpis=`: did you mean `kpi=`"),
         (lambda: run(SMALL).plot("line", kpi="messages"), "^the result: nothing to show"),
@@ -141,7 +141,7 @@ class Notebooks(Case):
             with mock.patch.dict(os.environ, COLUMNS=str(width)):
                 lines = repr(result).splitlines()
             self.assertIn(max(map(len, lines)), range(width - 20, width + 1))
-            self.assertRegex(lines[0], "^protocol .* scorer .* mae ")
+            self.assertRegex(lines[0], "^protocol .* scorer .* corrupted % ")
             self.assertRegex(lines[18], "^pbft +gradient +classifier ")
         page = result._repr_html_()
         self.assertEqual((page.count("<table>"), len(rows_of(page))), (1, 19))
@@ -191,7 +191,7 @@ class Notebooks(Case):
     def test_figures_and_traces(self):
         result = synod.run(NOISY, sweep={"validators": [4, 7, 10], "protocol": ["pbft", "raft"]})
         means = 1000 * result.runs.groupby(["protocol", "validators"], observed=True)["latency_mean_s"].mean()
-        line = result.plot()
+        line = result.plot("line")
         drawn = line.data[line.data["group"] == "raft"]
         self.assertEqual(list(drawn["validators"]), [4, 7, 10])
         numpy.testing.assert_allclose(drawn["mean latency (ms)"], means["raft"])
