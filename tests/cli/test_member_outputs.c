@@ -175,3 +175,10 @@ TEST(no_output_calls_a_rate_worse_because_attackers_were_removed)
 		"$SYNOD run ranks.yaml -q -o ranks.h5 >said && $SYNOD plot ranks.h5 -o default.svg && grep -q 'mean seats' default.dat && ! grep predictions default.dat",
 		0, NULL);
 }
+
+TEST(a_program_that_reviews_the_members_needs_permission_before_any_run)
+{
+	write_file("own.yaml", BASE "membership: {kind: external, command: ./review --fast}\n");
+	expect("$SYNOD run own.yaml -o own.h5", 2, "./review --fast");
+	expect("test -e own.h5", 1, NULL);
+}
