@@ -138,6 +138,7 @@ static void apply_entries(struct node *seat, const struct batch *batch, bool rep
 		group->successor = node->id;
 		group->elected = NODE_NONE;
 	}
+	member->is_unsettled = member->owes_probe || group->successor == node->id;
 	execute_decisions(node, reply);
 }
 

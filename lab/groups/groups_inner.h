@@ -63,9 +63,11 @@ struct group_member {
 	struct group *group;
 	struct node *seat;         /* in its group */
 	struct number_set ordered; /* entries */
+	uint32_t index;            /* of this seat */
 	uint32_t n_probes;         /* that it has seen ordered */
 	uint32_t known_leader;     /* of the upper protocol, as its gateway was last told */
 	bool owes_probe;           /* it submits the next probe after its present handler */
+	bool is_unsettled;         /* its group's protocol has left work for the end of the present handler */
 	bool has_represented;
 };
 

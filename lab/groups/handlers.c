@@ -92,6 +92,7 @@ static void settle(struct node *node)
 	struct group_member *member = member_of(node);
 	struct group *group = member->group;
 	struct mandate *mandate = &group->mandate;
+	member->is_unsettled = false;
 	while (node->alive) {
 		if (group->successor == node->id) {
 			group->successor = NODE_NONE;
@@ -108,12 +109,6 @@ static void settle(struct node *node)
 			return;
 		}
 	}
-}
-
-static inline bool has_work(const struct group_member *member, uint32_t id)
-{
-	const struct group *group = member->group;
-	return group->successor == id || group->mandate.n_submitted < group->mandate.n_decisions || member->owes_probe;
 }
 
 /* --- Messages --- */
@@ -167,36 +162,36 @@ static __attribute__((noinline)) void receive_other(struct node *node, const str
 	}
 }
 
-/* Nearly all messages are those of a group's protocol to honest validators, so these take a short path. */
+/* A message of the group's protocol to an honest validator, as its seat knows it. Nearly all messages take this short path. */
+static inline void give_to_seat(const struct group_member *member, const struct message *own)
+{
+	member->group->receive(member->seat, own);
+	if (member->is_unsettled) {
+		settle(node_real(member->seat));
+	}
+}
+
+static void receive_in_group(struct node *node, const struct message *own)
+{
+	give_to_seat(&groups_of(node)->members[node->id], own);
+}
+
 static void receive(struct node *node, const struct message *message)
 {
 	const struct groups *groups = groups_of(node);
 	const struct group_member *member = &groups->members[node->id];
 	const unsigned offset = groups->layers->kind_offset;
-	if (message->kind >= MESSAGE_PROTOCOL + offset && !node->byzantine) {
-		const uint32_t from = member->group->seating.seat_of[message->from];
+	if (message->kind < MESSAGE_PROTOCOL + offset || node->byzantine) {
+		receive_other(node, message);
+		settle(node);
+		return;
+	}
+	const struct group_member *sender = &groups->members[message->from];
+	if (sender->group == member->group) {
 		struct message own = *message;
 		own.kind = (uint8_t)(message->kind - offset);
-		own.from = from & (SIM_NODES_MAX - 1);
-		if (from != NODE_NONE) {
-			groups->layers->inner->receive(member->seat, &own);
-		}
-	} else {
-		receive_other(node, message);
-	}
-	if (has_work(member, node->id)) {
-		settle(node);
-	}
-}
-
-/* The same for a multicast that the engine has unwrapped once for all members. */
-static void receive_in_group(struct node *seat, const struct message *own)
-{
-	const struct group *group = (const struct group *)seat->seating;
-	group->receive(seat, own);
-	const uint32_t id = group->seating.members[seat->id];
-	if (has_work(&groups_of(seat)->members[id], id)) {
-		settle(&seat->world->nodes[id]);
+		own.from = sender->index & (SIM_NODES_MAX - 1);
+		give_to_seat(member, &own);
 	}
 }
 
