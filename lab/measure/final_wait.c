@@ -40,6 +40,9 @@ static void note_traffic(const struct lab *lab, struct spent *spent)
 		spent->by = memory_zeroed(lab->world.n_validators, sizeof(*spent->by));
 	}
 	spent->traffic = traffic_counts(lab);
+	for (struct key_account *account = lab->world.accounts.first; account != nullptr; account = account->next) {
+		account->n_counted = account->n_messages;
+	}
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
 		spent->by[i] = spent_by(lab, i);
 	}

@@ -187,6 +187,17 @@ TEST(the_messages_of_a_timer_are_named)
 	expect_named("--kpi training_bytes --set workload.compute=1ms", "");
 }
 
+/* One group loses its quorum, so the run waits in vain for its last member. The KPIs omit the heartbeats of that wait, and the
+ * 30 requests take 2 s, in which each of the other groups' leaders has at most six heartbeats. */
+TEST(the_messages_of_a_final_wait_in_vain_are_not_blamed_on_a_timer)
+{
+	write_file("s.yaml",
+		"validators: 12\nprotocol: pbft\ngroups: {count: 4, protocol: raft}\nworkload: requests\nstop: {items: 30}\n"
+		"faults: [{kind: crash, nodes: [7, 11], from: 0.2 s}]\n");
+	expect("$SYNOD run s.yaml -q -o s.h5 --force --kpi validators_behind | sed -n 2p | xargs", 0, "completed 1\n");
+	expect_named("--kpi messages_per_item", "");
+}
+
 TEST(data_from_a_pipe_are_read_once)
 {
 	write_file("d.csv", "truth,a,b,c,d\n1.5,1.4,1.6,1.5,1.7\n2.5,2.4,2.6,2.5,2.7\n3.5,3.4,3.6,3.5,3.7\n");

@@ -21,6 +21,7 @@ struct key_account {
 	const struct timer_kind *timer;
 	sim_time expired_at, waited_ns;      /* of the latest expiry */
 	uint64_t n_messages, n_transactions; /* that the handlers have sent and submitted */
+	uint64_t n_counted;                  /* the messages without a final wait in vain; the host sets it */
 	struct wait_sums waits[WAIT_KINDS];  /* those during which such a timer expired; the host adds them */
 };
 
