@@ -57,6 +57,7 @@ static const char *const extras[] = {
 	"rewards.kind=lua; rewards.file=own.lua; rewards.epochs=1; rewards.epoch=100 ms",
 	"predictor.kind=gp; predictor.train=40",
 	"workload.quorum=4",
+	"membership.kind=reputation",
 };
 
 #define LONGER "stop.items=40; stop.events=100000; "

@@ -72,6 +72,8 @@ static const struct {
 	{"fault disk", "stall", "on"},
 	{"fault slow-disk", "delay", "20 ms"},
 	{"fault churn", "every", "3 ms"},
+	{"machine listed", "each", "[server, board, laptop, server, board, laptop, server]"},
+	{"machine tiers", "count", "2"},
 	{"protocol exchange", "deadline", "200 ms"},
 };
 
