@@ -3,8 +3,7 @@
 #include "clients/item_arrivals.h"
 #include "lab.h"
 
-#include "base/facts.h"
-#include "workloads/training_work.h"
+#include "workloads/training_outline.h"
 
 #include <math.h>
 #include <stdatomic.h>
@@ -14,10 +13,10 @@
 void progress_begin(struct lab *lab, struct run_progress *progress)
 {
 	const struct scenario *scenario = lab->scenario;
-	const struct training_work *work = plugin_setting(&scenario->workload, "has the work of a training");
+	const struct training_outline training = training_outline(&scenario->workload);
 	lab->ending.progress = progress;
 	if (progress != NULL) {
-		progress->n_rounds = work == NULL ? 0 : (uint64_t)fmin(work->n_rounds, (double)scenario->stop.items);
+		progress->n_rounds = (uint64_t)fmin(training.work.n_rounds, (double)scenario->stop.items);
 	}
 }
 

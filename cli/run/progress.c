@@ -1,6 +1,5 @@
 #include "progress.h"
 
-#include "base/facts.h"
 #include "base/memory.h"
 #include "base/notice.h"
 #include "base/spelling.h"
@@ -73,7 +72,7 @@ static void tell_violation(struct progress *progress, const struct run_all_progr
 /* The key that ends a run of this point. */
 static const char *length_key(const struct scenario *scenario)
 {
-	if (plugin_setting(&scenario->workload, "has the work of a training") != NULL) {
+	if (scenario_trains(scenario)) {
 		return "workload.rounds";
 	}
 	if (scenario->stop.items != INT64_MAX) {

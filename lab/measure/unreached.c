@@ -6,12 +6,11 @@
 
 #include "attacks/choose.h"
 #include "base/param_kind.h"
-#include "scenarios/number_keys.h"
 #include "scenarios/parts.h"
 #include "scenarios/population.h"
 #include "workloads/items.h"
-#include "workloads/training_work.h"
 #include "workloads/rewards.h"
+#include "workloads/training_outline.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -23,19 +22,6 @@
 static void note(const struct lab *lab, const char *key, const char *stated, const char *ending)
 {
 	outside_add_note(lab->environment, NOTE("late-part", PHRASE("`%s`", key), stated, "was not reached", ending));
-}
-
-/* NaN: the scenario has no such key. */
-static double number_at(const struct lab *lab, const char *path)
-{
-	struct number_key key;
-	return scenario_number_key(lab->scenario, path, &key) ? key.value : real_nan();
-}
-
-/* NULL: the workload is no training. */
-static const struct training_work *training_of(const struct lab *lab)
-{
-	return plugin_setting(&lab->scenario->workload, "has the work of a training");
 }
 
 /* --- Times --- */
@@ -92,8 +78,12 @@ static bool note_value(const struct owner *owner, const struct param *param, dou
 	const struct note_phrase key = note_phrase("%s.%s", owner->path, param->name);
 	const bool is_in_epochs = param->unit != NULL && strcmp(param->unit, "epochs") == 0;
 	if ((param->kind == PARAM_INT || param->kind == PARAM_NUMBERS) && !is_in_epochs) {
-		const double n_rounds = floor((double)lab->items->n / fmax(number_at(lab, "workload.sessions"), 1));
-		if (value < n_rounds || training_of(lab) == NULL) {
+		const struct training_outline training = training_outline(&lab->scenario->workload);
+		if (!training.is_training) {
+			return false;
+		}
+		const double n_rounds = floor((double)lab->items->n / (double)training.n_sessions);
+		if (value < n_rounds) {
 			return false;
 		}
 		note(lab, key.text, PHRASE("round %g, counted from 0", value),
@@ -194,26 +184,22 @@ static void note_stop(const struct lab *lab, const char *ending)
 
 /* `workload.rounds` and `stop.items` both count rounds, and the smaller one ends the training. With stated rounds,
  * `stop.time` is only a limit, and the reader may have kept the default of `stop.items` beside them. */
-static void note_rounds(const struct lab *lab, const struct training_work *training)
+static void note_rounds(const struct lab *lab, const struct training_outline *training)
 {
-	struct number_key key;
-	if (!scenario_number_key(lab->scenario, "workload.rounds", &key)) {
-		return;
-	}
-	const double rounds = key.value, n = (double)lab->items->n;
-	const bool is_default = key.param->fallback != NULL && rounds == strtod(key.param->fallback, NULL);
+	const double rounds = (double)training->n_rounds, n = (double)lab->items->n;
+	const bool is_default = training->has_default_rounds;
 	const int64_t items = lab->scenario->stop.items;
-	if (n >= training->n_rounds) {
+	if (n >= training->work.n_rounds) {
 		const bool is_stop_stated = items == INT64_MAX ? is_default : items != STOP_ITEMS_DEFAULT;
 		if (is_stop_stated) {
 			note_stop(
 				lab, PHRASE("`workload.rounds` ended the training after %.0f rounds. Raise `workload.rounds`", rounds));
 		}
 	} else if (n >= (double)items && (!is_default || has_default_stop(lab)) &&
-		training->n_rounds - n >= number_at(lab, "workload.sessions")) {
+		training->work.n_rounds - n >= (double)training->n_sessions) {
 		note(lab, "workload.rounds", PHRASE("%.0f", rounds),
 			PHRASE("`stop.items` ended the training after %.0f of all %.0f rounds. Raise `stop.items`", n,
-				training->n_rounds));
+				training->work.n_rounds));
 	}
 }
 
@@ -229,9 +215,9 @@ static void note_trace(const struct lab *lab, const struct param *param)
 
 static void note_length(const struct lab *lab)
 {
-	const struct training_work *training = training_of(lab);
-	if (training != NULL) {
-		note_rounds(lab, training);
+	const struct training_outline training = training_outline(&lab->scenario->workload);
+	if (training.is_training) {
+		note_rounds(lab, &training);
 		return;
 	}
 	const struct plugin *arrivals = lab->common->arrivals.plugin;

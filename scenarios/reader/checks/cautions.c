@@ -8,6 +8,7 @@
 #include "attacks/choose.h"
 
 #include "attacks/attack.h"
+#include "scenarios/plugin_types.h"
 #include "scenarios/population.h"
 #include "scenarios/parts.h"
 #include "base/facts.h"
@@ -18,7 +19,7 @@
 #include "workloads/items.h"
 #include "workloads/quorums.h"
 #include "workloads/rules.h"
-#include "workloads/training_work.h"
+#include "workloads/training_outline.h"
 #include "workloads/workload.h"
 
 #include <math.h>
@@ -161,8 +162,9 @@ static void warn_of_no_faulty(
 static void warn_of_small_sessions(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
-	const struct node_groups *members = plugin_setting(&scenario->workload, "has members for each session");
-	const struct tree *tree = members == NULL ? NULL : tree_at(root, "workload.quorum");
+	const struct training_outline training = training_outline(&scenario->workload);
+	const struct node_groups *members = &training.members;
+	const struct tree *tree = members->n == 0 ? NULL : tree_at(root, "workload.quorum");
 	if (tree == NULL || strcmp(tree->text, "auto") == 0 || strcmp(tree->text, "n") == 0) {
 		return;
 	}
@@ -185,15 +187,14 @@ static void warn_of_small_sessions(
 static double estimate_memory(const struct scenario *scenario)
 {
 	const struct workload_common *common = scenario->workload.settings;
-	const struct app *app = (const void *)scenario->workload.plugin;
+	const struct app *app = app_of(&scenario->workload);
 	if (common->memory_bytes == 0 || app->numbers == NULL) {
 		return common->memory_bytes;
 	}
-	const struct training_work *work = plugin_setting(&scenario->workload, "has the work of a training");
-	const struct scorer *scorer = (const void *)scenario->scorer.plugin;
-	if (work != NULL && work->saved_bytes > 0 && scenario->attacks.n == 0 && scorer->accepts_all &&
+	const double saved_bytes = training_outline(&scenario->workload).work.saved_bytes;
+	if (saved_bytes > 0 && scenario->attacks.n == 0 && scorer_of(&scenario->scorer)->accepts_all &&
 		scenario->rewards.plugin == NULL && plugin_declares(&scenario->aggregator, "is a mean")) {
-		return common->memory_bytes - work->saved_bytes;
+		return common->memory_bytes - saved_bytes;
 	}
 	const double for_attacks = scenario->attacks.n > 0 ? 20 : 0;
 	const double for_exchange = plugin_declares(&scenario->protocol, "offers an exchange") ? 40 : 0;
@@ -253,17 +254,18 @@ static bool find_cause_of_lag(const struct scenario *scenario, char key[32])
 static void warn_of_kept_rounds(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
-	const struct training_work *work = plugin_setting(&scenario->workload, "has the work of a training");
+	const struct training_outline training = training_outline(&scenario->workload);
+	const struct training_work *work = &training.work;
 	char key[32];
-	if (work == NULL || scenario->n_validators == 1 || plugin_declares(&scenario->protocol, "offers an exchange") ||
+	if (!training.is_training || scenario->n_validators == 1 || plugin_declares(&scenario->protocol, "offers an exchange") ||
 		!find_cause_of_lag(scenario, key)) {
 		return;
 	}
 	double round_bytes = work->gradients_bytes + work->model_bytes;
-	if (!((const struct protocol *)(const void *)scenario->protocol.plugin)->ordered) {
+	if (!protocol_of(&scenario->protocol)->ordered) {
 		round_bytes = 2 * work->gradients_bytes + (double)scenario->n_validators * work->model_bytes;
 	}
-	const double kept_bytes = round_bytes * run_n_rounds(scenario, work);
+	const double kept_bytes = round_bytes * run_n_rounds(scenario);
 	if (kept_bytes > NOTED_LAG_BYTES) {
 		char predicate[320];
 		snprintf(predicate, sizeof(predicate),
@@ -305,11 +307,11 @@ static void warn_of_network(
 		take(context, "network.loss", loss->place,
 			"does not affect sampled clients, which are not nodes of the simulated network: set `workload.answers.dropout`");
 	}
-	const double *store_bps = plugin_setting(&scenario->workload, "has its own bandwidth");
+	const struct training_outline training = training_outline(&scenario->workload);
 	const bool is_limited = bandwidth != NULL &&
 		(bandwidth->kind != TREE_SCALAR || !is_one_of(bandwidth->text, "unlimited|off"));
-	if (is_limited && !plugin_declares(&scenario->protocol, "offers an exchange") && store_bps != NULL &&
-		*store_bps == 0) {
+	if (is_limited && !plugin_declares(&scenario->protocol, "offers an exchange") && training.is_training &&
+		training.store_bandwidth_bps == 0) {
 		take(context, "network.bandwidth", bandwidth->place,
 			"does not apply to models and gradients, which are transferred through a separate server or store. To "
 			"limit these transfers, set `workload.store.bandwidth`");

@@ -2,15 +2,15 @@
 #include "cautions.h"
 #include "point.h"
 
-#include "base/facts.h"
 #include "scenarios/population.h"
 #include "workloads/committee.h"
 #include "workloads/rules.h"
+#include "workloads/training_outline.h"
 
 uint32_t scenario_n_kept(const struct scenario *scenario)
 {
-	const struct plugin_value *value = plugin_setting(&scenario->workload, "has a committee");
-	const struct committee_settings *committee = value == NULL || value->plugin == NULL ? NULL : value->settings;
+	const struct plugin_value value = training_outline(&scenario->workload).committee;
+	const struct committee_settings *committee = value.plugin == NULL ? NULL : value.settings;
 	return committee != NULL && committee->keep > 0 ? (uint32_t)committee->keep : 0;
 }
 

@@ -6,14 +6,15 @@
 #include "base/list_search.h"
 #include "base/sums.h"
 #include "protocols/questions.h"
+#include "scenarios/plugin_types.h"
 #include "scenarios/population.h"
 #include "workloads/items.h"
 #include "workloads/prediction.h"
-#include "workloads/quorum_share.h"
 #include "workloads/quorums.h"
 #include "workloads/rewards.h"
 #include "workloads/rules.h"
 #include "workloads/rule_context.h"
+#include "workloads/training_outline.h"
 #include "workloads/workload.h"
 
 #include <stdio.h>
@@ -297,14 +298,14 @@ static bool check_paid_trainings(struct reader *reader, const struct tree *root,
 	}
 	const struct number_list *trainings = &rewards->plan.trainings;
 	const int64_t *n = n_sessions_of(&scenario->workload);
-	const struct node_groups *members = plugin_setting(&scenario->workload, "has members for each session");
+	const struct node_groups members = training_outline(&scenario->workload).members;
 	if (!n) {
 		return refuse_at(reader, root, "rewards.plan.trainings",
 			"rewards.plan.trainings needs a workload with sessions, such as `fltrain`, but `%s` has none",
 			scenario->workload.plugin->name);
 	}
 	struct node_list *groups = arena_array(reader->scratch, struct node_list, trainings->n);
-	bool inherits = rewards->plan.members.n == 0 && members && members->n == (size_t)*n;
+	bool inherits = rewards->plan.members.n == 0 && members.n == (size_t)*n;
 	for (size_t i = 0; i < trainings->n; i++) {
 		double training = trainings->numbers[i];
 		if (training >= (double)*n || training != (double)(int64_t)training) {
@@ -313,7 +314,7 @@ static bool check_paid_trainings(struct reader *reader, const struct tree *root,
 				(long long)*n, training);
 		}
 		if (inherits) {
-			memcpy(&groups[i], &members->groups[(size_t)training], sizeof(*groups));
+			memcpy(&groups[i], &members.groups[(size_t)training], sizeof(*groups));
 		}
 	}
 	if (inherits) {
@@ -325,29 +326,26 @@ static bool check_paid_trainings(struct reader *reader, const struct tree *root,
 
 bool quorum_follows_members(const struct scenario *scenario)
 {
-	const struct node_groups *members = plugin_setting(&scenario->workload, "has members for each session");
-	const struct quorum_share *share = plugin_setting(&scenario->workload, "has a quorum share");
+	const struct training_outline training = training_outline(&scenario->workload);
 	const struct workload_common *workload = scenario->workload.settings;
-	return (share && share->used > 0) || workload_population(&scenario->workload) > 0 ||
-		(members && members->n > 0 && workload->auto_quorum);
+	return training.quorum_share > 0 || training.population > 0 || (training.members.n > 0 && workload->auto_quorum);
 }
 
 /* Checks that the rounds of each session gather as many gradients as the aggregator needs. */
 static bool check_session_quorums(struct reader *reader, const struct tree *root, const struct scenario *scenario)
 {
-	const struct aggregator *aggregator = (const void *)scenario->aggregator.plugin;
+	const struct aggregator *aggregator = aggregator_of(&scenario->aggregator);
 	const struct aggregator_common *rule = scenario->aggregator.settings;
 	const struct workload_common *workload = scenario->workload.settings;
 	if (!aggregator || !aggregator->uses_faulty || !rule || rule->n_faulty < 0 || !scenario->workload.plugin ||
 		!workload) {
 		return true;
 	}
-	const struct node_groups *members = plugin_setting(&scenario->workload, "has members for each session");
-	const struct quorum_share *share = plugin_setting(&scenario->workload, "has a quorum share");
-	for (size_t i = 0; members && share && i < members->n; i++) {
-		uint32_t n = (uint32_t)members->groups[i].n;
+	const struct training_outline training = training_outline(&scenario->workload);
+	for (size_t i = 0; i < training.members.n; i++) {
+		uint32_t n = (uint32_t)training.members.groups[i].n;
 		uint32_t needed = aggregator_n_needed(&scenario->aggregator, (uint32_t)rule->n_faulty, workload->auto_faulty);
-		uint32_t quorum = workload->auto_quorum ? n : quorum_of_session(workload, share->used, n);
+		uint32_t quorum = workload->auto_quorum ? n : quorum_of_session(workload, training.quorum_share, n);
 		/* Too small a `workload.quorum` has been reported already. */
 		if (n > 0 && quorum < needed && (workload->auto_quorum ? scenario->n_validators : workload->quorum) >= needed) {
 			refuse_at(reader, root, "workload.plan.members",

@@ -7,18 +7,17 @@
 #include "base/facts.h"
 #include "workloads/membership.h"
 #include "workloads/rewards.h"
+#include "workloads/training_outline.h"
 
 uint32_t workload_population(const struct plugin_value *workload)
 {
-	const int64_t *population = plugin_setting(workload, "has a population");
-	return population != NULL && *population > 0 ? (uint32_t)*population : 0;
+	return training_outline(workload).population;
 }
 
 uint32_t scenario_n_reporters(const struct scenario *scenario)
 {
-	const int64_t *cohort = plugin_setting(&scenario->workload, "has a cohort");
-	return cohort != NULL && workload_population(&scenario->workload) > 0 ? (uint32_t)*cohort
-																		  : scenario->shape.n_validators;
+	const struct training_outline training = training_outline(&scenario->workload);
+	return training.population > 0 ? training.cohort : scenario->shape.n_validators;
 }
 
 bool attack_is_by_clients(const struct scenario *scenario, size_t a)

@@ -6,13 +6,14 @@
 #include "base/facts.h"
 #include "engine/topology.h"
 #include "scenarios/parts.h"
+#include "scenarios/plugin_types.h"
 #include "scenarios/population.h"
 #include "scenarios/run_length.h"
 #include "workloads/app.h"
 #include "workloads/rewards.h"
 #include "workloads/rule_program.h"
 #include "workloads/rules.h"
-#include "workloads/training_work.h"
+#include "workloads/training_outline.h"
 
 #include <stdio.h>
 
@@ -80,13 +81,13 @@ static void describe(struct cost cost, double n_rounds, char *predicate, size_t 
 void slow_training_caution(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
-	const struct training_work *work = plugin_setting(&scenario->workload, "has the work of a training");
-	const struct app *app = (const void *)scenario->workload.plugin;
-	if (work == NULL || app->numbers == NULL) {
+	const struct training_outline training = training_outline(&scenario->workload);
+	if (!training.is_training) {
 		return;
 	}
+	const struct app *app = app_of(&scenario->workload);
 	const double n_weights = app->numbers(scenario->workload.settings), n_gradients = scenario_n_reporters(scenario);
-	const double n_rounds = run_n_rounds(scenario, work);
+	const double n_rounds = run_n_rounds(scenario);
 	char subject[120], predicate[240];
 	for (struct scenario_part part = {0}; part_next(scenario, &part);) {
 		const struct tree *tree = tree_get(root, part.kind->key);
@@ -97,11 +98,11 @@ void slow_training_caution(
 			take(context, subject, tree->place, predicate);
 		}
 	}
-	const double n_tested = work->n_tested_rows *
+	const double n_tested = training.work.n_tested_rows *
 		(plugin_declares(&scenario->protocol, "offers an exchange") ? n_gradients : 1);
 	const struct cost of_tests = {WEIGHT_S * n_weights * n_tested,
 		"a larger `workload.evaluate_every` makes fewer tests, and trains the same model"};
-	if (n_tested > 4 * work->n_trained_rows && of_tests.round_s * n_rounds > NOTED_S) {
+	if (n_tested > 4 * training.work.n_trained_rows && of_tests.round_s * n_rounds > NOTED_S) {
 		describe(of_tests, n_rounds, predicate, sizeof(predicate));
 		take(context, "workload: testing the model", tree_get(root, "workload")->place, predicate);
 	}

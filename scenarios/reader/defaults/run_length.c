@@ -1,10 +1,9 @@
 #include "scenarios/run_length.h"
 
 #include "protocols/protocol.h"
-#include "scenarios/number_keys.h"
 #include "scenarios/scenario.h"
 #include "workloads/app.h"
-#include "workloads/training_work.h"
+#include "workloads/training_outline.h"
 #include "workloads/workload.h"
 
 #include <math.h>
@@ -75,15 +74,15 @@ double run_n_items_max(const struct scenario *scenario)
 	return gap_s > 0 ? fmin((double)stop->items, sim_time_to_s(end_ns) / gap_s) : (double)stop->items;
 }
 
-double run_n_rounds(const struct scenario *scenario, const struct training_work *work)
+double run_n_rounds(const struct scenario *scenario)
 {
+	const struct training_outline training = training_outline(&scenario->workload);
+	const struct training_work *work = &training.work;
 	const struct stop_settings *stop = &scenario->stop;
 	const double n_rounds = stop->items > 0 ? fmin(work->n_rounds, (double)stop->items) : work->n_rounds;
 	if (stop->time_ns == SIM_NEVER || stop->time_ns <= 0) {
 		return n_rounds;
 	}
-	struct number_key compute;
-	const double round_ns = DELAYS_PER_REQUEST * (double)scenario->shape.delay_p999_ns +
-		(scenario_number_key(scenario, "workload.compute", &compute) ? compute.value : 0);
+	const double round_ns = DELAYS_PER_REQUEST * (double)scenario->shape.delay_p999_ns + (double)training.compute_ns;
 	return fmin(n_rounds, ceil((double)stop->time_ns / round_ns));
 }

@@ -1,11 +1,11 @@
 /* The CPU time of predictors, scorers and aggregators, as a scenario states it. lab/replicas/rule_work.h says who pays. */
 #include "checks/cautions.h"
 
-#include "base/facts.h"
 #include "protocols/questions.h"
 #include "scenarios/machines.h"
 #include "workloads/prediction.h"
 #include "workloads/rules.h"
+#include "workloads/training_outline.h"
 #include "workloads/workload.h"
 
 double scenario_rules_ns(const struct scenario *scenario, double n_reports)
@@ -28,7 +28,7 @@ double scenario_work_ns(const struct scenario *scenario)
 
 bool scenario_trains(const struct scenario *scenario)
 {
-	return plugin_setting(&scenario->workload, "has the work of a training") != NULL;
+	return training_outline(&scenario->workload).is_training;
 }
 
 const char *rule_cost_key(const struct scenario *scenario)

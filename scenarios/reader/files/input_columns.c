@@ -1,9 +1,9 @@
 /* Takes the columns that a plugin wants out of the files in its settings. */
 #include "table_files.h"
 
-#include "base/facts.h"
 #include "tables/take_columns.h"
 #include "workloads/labelled_reports.h"
+#include "workloads/training_outline.h"
 #include "workloads/training_tables.h"
 
 #include <stdio.h>
@@ -58,7 +58,7 @@ static const char *with_scaling(struct reader *reader, const struct plugin_value
 {
 	static const char line[] =
 		"  Each feature is scaled to mean 0 and standard deviation 1 in `data`; `standardise: off` keeps the numbers.\n";
-	if (account == NULL || !plugin_declares(plugin, "standardises features")) {
+	if (account == NULL || !training_outline(plugin).standardises) {
 		return account;
 	}
 	const size_t size = strlen(account) + sizeof(line);
@@ -114,7 +114,7 @@ static const struct csv_table *take_inputs(struct reader *reader, const struct p
 
 static enum label_reading label_reading_of(const struct plugin_value *plugin)
 {
-	if (plugin_setting(plugin, "names the features") == NULL) {
+	if (!training_outline(plugin).is_training) {
 		return LABELS_AS_THEY_APPEAR;
 	}
 	if (!training_has_classes(plugin->settings)) {
@@ -136,6 +136,7 @@ bool read_columns(
 	struct reader *reader, const struct tree *value, const struct plugin_value *plugin, const struct key_path *path)
 {
 	bool good = true;
+	const struct training_outline outline = training_outline(plugin);
 	struct training_request training = {0}; /* the test file has the features and the label of the file before */
 	for (const struct param *param = plugin->plugin->params; param && param->name; param++) {
 		bool is_table = param->kind == PARAM_TABLE || param->kind == PARAM_MATRIX;
@@ -145,21 +146,19 @@ bool read_columns(
 			continue;
 		}
 		bool selects = param[1].name && (param[1].flags & PARAM_HEADING);
-		const char *const *owner = plugin_setting(plugin, "names the owners of rows");
 		const struct columns_request request = {
-			.owner = owner ? *owner : NULL,
+			.owner = outline.owner_column,
 			.columns = reader->columns ? reader->columns : param->columns,
 			.key = selects ? param[1].name : NULL,
 			.chosen = selects ? *(const char **)((char *)plugin->settings + param[1].offset) : NULL,
-			.sources = owner ? NULL : reader->sources,
-			.n_validators = reader->sources && !owner ? reader->n_validators : 0,
+			.sources = outline.is_training ? NULL : reader->sources,
+			.n_validators = reader->sources && !outline.is_training ? reader->n_validators : 0,
 			.labels = label_reading_of(plugin),
 			.is_stored = file->place.source != NULL && file->place.source->has_runs,
 		};
 		const struct key_path below = {path, param->name, 0};
-		const struct training_inputs *inputs = plugin_setting(plugin, "names the features");
-		if (inputs && inputs->columns.n > 0) {
-			training = (struct training_request){*inputs, request.chosen ? request.chosen : training.label,
+		if (outline.inputs.columns.n > 0) {
+			training = (struct training_request){outline.inputs, request.chosen ? request.chosen : training.label,
 				request.owner, training_has_classes(plugin->settings), training.like};
 			training.like = *at = take_inputs(reader, plugin, *at, &training, table_name(file), &below);
 			good &= *at != NULL;

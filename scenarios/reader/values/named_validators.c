@@ -2,8 +2,8 @@
 
 #include "point.h"
 
-#include "base/facts.h"
 #include "tables/source_names.h"
+#include "workloads/training_outline.h"
 #include "workloads/training_tables.h"
 
 #include <stdio.h>
@@ -50,7 +50,7 @@ void names_use_clients(struct reader *reader, const struct tree *root)
 	if (tree_at(root, "workload.shards_by") == NULL || reader->population > 0 ||
 		!read_plugin(reader, without_members(reader, tree_get(root, "workload")),
 			param_find(scenario_params, "workload"), &workload, &(struct key_path){NULL, "workload", 0}) ||
-		plugin_setting(&workload, "names the features") == NULL) {
+		!training_outline(&workload).is_training) {
 		return;
 	}
 	const struct name_list clients = training_client_names(workload.settings, reader->scratch);

@@ -1,4 +1,4 @@
-/* The settings of the plugin in a parameter that declares "has a committee". */
+/* The settings of the plugin that chooses the committee of a training. */
 #ifndef WORKLOADS_COMMITTEE_H
 #define WORKLOADS_COMMITTEE_H
 

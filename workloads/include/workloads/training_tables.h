@@ -3,12 +3,7 @@
 #define WORKLOADS_TRAINING_TABLES_H
 
 #include "workloads/items.h"
-
-/* The setting of a parameter that declares "names the features". */
-struct training_inputs {
-	struct name_list columns; /* the parameter itself; empty: the features are the file's columns of numbers */
-	struct name_list missing;
-};
+#include "workloads/training_outline.h"
 
 struct training_request {
 	struct training_inputs inputs;

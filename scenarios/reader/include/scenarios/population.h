@@ -1,5 +1,4 @@
-/* Workloads in which sampled clients report instead of the validators. They declare their keys with the facts `has a population`
- * and `has a cohort`. Call these functions once for a run or a point, since they search the facts. */
+/* Who reports in a scenario: the validators, or the sampled clients of a training. */
 #ifndef SCENARIOS_POPULATION_H
 #define SCENARIOS_POPULATION_H
 

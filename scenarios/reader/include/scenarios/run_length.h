@@ -6,7 +6,6 @@
 
 struct scenario;
 struct scenario_file;
-struct training_work;
 
 /* The time until `n_items` have arrived, in s, whatever `stop` says. `n_items` may be infinite. For a closed loop, this is a
  * rough guess from the network's delays. NaN: the workload sets its own pace, as a training run does. */
@@ -16,7 +15,7 @@ double run_length_s(const struct scenario *scenario, double n_items);
 double run_n_items_max(const struct scenario *scenario);
 
 /* A rough guess of the rounds that a training run completes within the limits of `stop`. */
-double run_n_rounds(const struct scenario *scenario, const struct training_work *work);
+double run_n_rounds(const struct scenario *scenario);
 
 /* The time that the protocol waits on purpose between two instances, in s. */
 double run_planned_wait_s(const struct scenario *scenario);
