@@ -4,6 +4,8 @@
  * Source: [he2022], whose liars have one neighbour each. */
 #include "common.h"
 
+#include "attacks/dissensus.h"
+
 struct attack_dissensus {
 	struct attack_common common;
 	double epsilon;
@@ -18,7 +20,6 @@ static double unchanged(const void *settings, const struct attack_view *view)
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_dissensus),
 	{PARAM(REAL, "epsilon", struct attack_dissensus, epsilon), .max = 1e9, .fallback = "1",
-		.facts = "cancels the mixing",
 		.help = "strength of the attack. If validators aggregate with the mean, 1 exactly cancels the influence of a "
 				"validator's honest neighbours, and larger values push the validator away from them"},
 	PARAM_END,
@@ -34,3 +35,9 @@ const struct attack attack_dissensus = {
 		"attack replaces the results of all other attacks",
 	.rewrite = unchanged,
 };
+
+const double *dissensus_strength(const struct plugin_value *attack)
+{
+	const struct attack_dissensus *settings = attack->plugin == &attack_dissensus.plugin ? attack->settings : nullptr;
+	return settings == nullptr ? nullptr : &settings->epsilon;
+}

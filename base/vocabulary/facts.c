@@ -134,7 +134,6 @@ const struct fact_trait fact_traits[] = {
 	{"adds noise", "A workload adds random errors to the values of its table."},
 	{"has guessed roles", "The user has not yet checked how a workload uses the columns of its table."},
 	{"has regions", "A workload's parameter lists names of regions, which the network must have."},
-	{"places validators in regions", "A delay's parameter lists the names of the validators' regions."},
 	{"has one-way links", "A topology draws links that carry values in only one direction."},
 	{"is a constant delay", "A delay's parameter is the duration for all messages."},
 	{"is a Poisson process", "The gaps between arrivals are independent and exponential, with one `rate`."},
@@ -181,9 +180,6 @@ const struct fact_trait fact_traits[] = {
 	{"trusts a validator",
 		"An aggregator's parameter specifies a trusted validator. With `protocol: exchange`, each validator "
 		"trusts itself."},
-	{"cancels the mixing",
-		"An attack's parameter is the strength with which it cancels the influence of a validator's honest "
-		"peers."},
 	{"takes further requests", "A workload can go on after its last item, so that lagging validators can catch up."},
 	{"treats each number alone",
 		"An aggregator or an attack processes each component of a vector separately, so it can skip missing values."},

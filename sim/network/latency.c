@@ -1,7 +1,6 @@
 #include "engine/latency.h"
 #include "engine/builtin.h"
 
-#include "base/facts.h"
 #include "base/param_refuse.h"
 #include "latency_vector.h"
 #include "sim/delay.h"
@@ -288,7 +287,8 @@ sim_time delay_p999_ns(const struct plugin_value *delay)
 
 const sim_time *delay_constant_ns(const struct plugin_value *delay)
 {
-	return plugin_setting(delay, "is a constant delay");
+	const struct constant *constant = delay->plugin == &model_constant.plugin ? delay->settings : nullptr;
+	return constant == nullptr ? nullptr : &constant->value_ns;
 }
 
 const struct plugin *const builtin_latencies[] = {MODELS, &latency_model_regions.plugin, NULL};

@@ -1,5 +1,6 @@
 #include "latency_vector.h"
 
+#include "engine/latency_regions.h"
 #include "tables/network_tables.h"
 
 #include <stdio.h>
@@ -14,7 +15,7 @@ static const struct param regions_params[] = {
 				"sae1), aws-bftsmart (usw2, euw1, sae1, apse2), azure (east-us, west-us, north-central-us, "
 				"sweden-central, germany-west-central, uk-south, france-central, australia-east, japan-east), "
 				"internet (na, eu, sa, ap, jp, au)"},
-	{PARAM(NAMES, "place", struct latency_regions, place), .facts = "places validators in regions",
+	{PARAM(NAMES, "place", struct latency_regions, place),
 		.flags = PARAM_IN_LEGEND, .means = "validators placed in turn in {}",
 		.help = "list with the region of each validator. Use the names in the matrix, or full names such as "
 				"us-east-1. If there are more validators than entries, the list is repeated. By default, validators "
@@ -121,3 +122,8 @@ const struct latency_model latency_model_regions = {
 	.draw = regions_draw,
 	.p999_ns = regions_p999_ns,
 };
+
+const struct latency_regions *latency_regions_of(const struct plugin_value *latency)
+{
+	return latency->plugin == &latency_model_regions.plugin ? latency->settings : nullptr;
+}

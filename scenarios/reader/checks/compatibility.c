@@ -3,8 +3,10 @@
 #include "point.h"
 
 #include "attacks/choose.h"
+#include "attacks/dissensus.h"
 #include "base/list_search.h"
 #include "base/sums.h"
+#include "engine/latency_regions.h"
 #include "protocols/questions.h"
 #include "scenarios/plugin_types.h"
 #include "scenarios/population.h"
@@ -61,7 +63,7 @@ static bool can_pause(const struct plugin_value *value, const struct scenario *s
 		return true;
 	}
 	const bool changes_reports = attack->rewrite != NULL || attack->craft != NULL || attack->withholds != NULL;
-	return changes_reports && attack->stamp == NULL && plugin_setting(value, "cancels the mixing") == NULL;
+	return changes_reports && attack->stamp == NULL && dissensus_strength(value) == NULL;
 }
 
 /* The attack's needs must be met. */
@@ -364,21 +366,19 @@ static bool check_session_quorums(struct reader *reader, const struct tree *root
 static bool check_regions(struct reader *reader, const struct tree *root, const struct scenario *scenario)
 {
 	const struct plugin_value *latency = &scenario->network.latency;
-	if (!scenario->workload.plugin || !scenario->workload.settings || !latency->plugin) {
+	if (!scenario->workload.plugin || !scenario->workload.settings || !latency->plugin || !latency->settings) {
 		return true;
 	}
 	const struct name_list *regions = plugin_setting(&scenario->workload, "has regions");
 	if (!regions || regions->n == 0) {
 		return true;
 	}
-	if (!plugin_declares(latency, "places validators in regions")) {
+	const struct latency_regions *network = latency_regions_of(latency);
+	if (network == nullptr) {
 		return refuse_at(reader, root, "workload.regions",
 			"workload.regions needs a latency of kind `regions`, but network.latency is `%s`", latency->plugin->name);
 	}
-	if (!latency->settings) {
-		return true;
-	}
-	const struct name_list *places = plugin_setting(latency, "places validators in regions");
+	const struct name_list *places = &network->place;
 	for (size_t i = 0; i < regions->n && places->n > 0; i++) {
 		if (!texts_have(places->names, places->n, regions->names[i])) {
 			return refuse_at(reader, root, "workload.regions",

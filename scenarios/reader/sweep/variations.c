@@ -1,8 +1,8 @@
 /* See scenarios/variations.h. */
 #include "varied_attacks.h"
 
-#include "base/facts.h"
 #include "base/memory.h"
+#include "engine/latency_regions.h"
 #include "scenarios/as_data.h"
 #include "scenarios/number_keys.h"
 
@@ -95,7 +95,7 @@ static const char *regions(const struct scenario_file *file, struct variation *v
 	if (is_swept(file, "network.latency")) {
 		return "the sweep varies the delays";
 	}
-	if (plugin_declares(&file->points[0].network.latency, "places validators in regions")) {
+	if (latency_regions_of(&file->points[0].network.latency) != nullptr) {
 		return "the scenario already specifies its regions";
 	}
 	variation_set(variation, "network.latency", "{kind: regions, matrix: aws, place: [use1, euw1, apne1]}");
