@@ -448,11 +448,9 @@ static bool open_file(struct results_file *file, const char *path, struct result
 {
 	hid_t access = H5Pcreate(H5P_FILE_ACCESS);
 	H5Pset_fclose_degree(access, H5F_CLOSE_STRONG);
-#if H5_VERSION_GE(1, 10, 7)
 	/* Results never change after they get their final names, so reading needs no locks, which some file
 	 * systems do not support. */
 	H5Pset_file_locking(access, false, true);
-#endif
 	file->file = H5Fopen(path, H5F_ACC_RDONLY, access);
 	if (file->file < 0) {
 		h5_fail(error, "read", file->path);
