@@ -15,7 +15,6 @@ RETURNED = re.compile(r"\breturn\s+([^;(]*[?:]\s*)?(OPTION_)?FOR_CALLER\(")
 OPTION = re.compile(r'"(--[a-z-]+)", (?:NULL|"-\w"), (NULL|")')  # the name, the alias and the value
 # The texts of these files are spelled by the code that prints them.
 EXCEPTIONS = {
-    "analysis/figures/kinds/member_seats.c",
     "analysis/pivot/guard.c",
     "analysis/rankings/attack_ranking.c",
     "cli/stats.c",

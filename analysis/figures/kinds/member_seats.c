@@ -1,81 +1,28 @@
-/* seats: the members of one run over time, from the table `membership`. Each validator has a row, and each point a panel.
- * The table has a list of all validators for each review or step, which holds until the next list. */
-#include "figures/figure_job.h"
+/* seats: the members of one run over time, from the table `membership`. Each validator has a row, and each point a panel. */
+#include "member_table.h"
 
-#include "base/for_python.h"
-#include "base/memory.h"
 #include "runs/study_keys.h"
 
 #include <math.h>
-#include <stdlib.h>
 
-#define PANELS_MAX 12
 #define SPACED_ROWS_MAX 40 /* more rows have no room for gaps between them */
 #define BAND_SHARE 0.08    /* the height of the band above the rows, relative to theirs */
 
-enum { RUN, TIME, NODE, SEAT, ATTACKER, TOLERATED, COLUMNS };
-enum { COLOUR_HONEST = 0, COLOUR_ATTACKER = 4, COLOUR_FAULTY = 2, COLOUR_BEYOND = 1 };
+enum { COLOUR_FAULTY = 2, COLOUR_BEYOND = 1 };
 enum member_kind { MEMBER_HONEST, MEMBER_ATTACKER, MEMBER_FAULTY };
 
-/* A run's rows of the table. */
-struct seated_run {
-	size_t first, n_rows, n_validators;
-	double end_s;
-};
-
 struct seats {
-	const struct block *block;
-	const struct table_schema *schema;
-	size_t columns[COLUMNS];
-	int faulty;               /* the column; -1: the study has no labels of faults */
-	struct seated_run *runs;  /* by row of the frame */
-	size_t shown[PANELS_MAX]; /* rows of the frame */
-	struct layout layout;
+	struct member_table table;
+	int faulty; /* the column; -1: the study has no labels of faults */
 };
 
-static double entry(const struct seats *seats, size_t row, size_t column)
+static double entry(const struct seats *seats, size_t row, enum member_column column)
 {
-	const union cell cell = block_get(seats->block, seats->schema, row, seats->columns[column]);
-	return column == TIME ? cell.real : (double)cell.integer;
-}
-
-/* False: the table is that of a module. */
-static bool find_columns(struct seats *seats)
-{
-	static const char *const names[COLUMNS] = {"run", "time_s", "node", "seat", "attacker", "tolerated"};
-	for (size_t i = 0; i < COLUMNS; i++) {
-		const int column = schema_find(seats->schema, names[i]);
-		if (column < 0 || seats->schema->columns[column].type != (i == TIME ? COLUMN_REAL : COLUMN_INT)) {
-			return false;
-		}
-		seats->columns[i] = (size_t)column;
-	}
-	return true;
-}
-
-/* The fingerprints of two runs differ if their panels do. */
-static void find_runs(struct seats *seats, const struct figure_job *job, double *fingerprints)
-{
-	const struct shown_kpi *simulated = job_kpi(job, "simulated_s");
-	for (size_t i = 0; i < seats->block->n_rows; i++) {
-		const size_t row = frame_row(job->frame, (int64_t)entry(seats, i, RUN));
-		if (row == SIZE_MAX) {
-			continue;
-		}
-		struct seated_run *run = &seats->runs[row];
-		if (run->n_rows++ == 0) {
-			run->first = i;
-			run->end_s = fingerprints[row] = simulated != NULL ? simulated->values[row] : 0;
-		}
-		run->n_validators += run->n_rows == 1 || entry(seats, i, NODE) == (double)run->n_validators;
-		for (size_t column = TIME; column < COLUMNS; column++) {
-			fingerprints[row] += entry(seats, i, column) * sqrt((double)(run->n_rows * COLUMNS + column));
-		}
-	}
+	return member_entry(&seats->table, row, column);
 }
 
 /* Has the validator a seat in the list that begins at this row? For n_validators: is the list beyond its bound? */
-static bool is_marked(const struct seats *seats, const struct seated_run *run, size_t list, size_t validator)
+static bool is_marked(const struct seats *seats, const struct member_run *run, size_t list, size_t validator)
 {
 	if (validator < run->n_validators) {
 		return entry(seats, list + validator, SEAT) >= 0;
@@ -88,7 +35,7 @@ static bool is_marked(const struct seats *seats, const struct seated_run *run, s
 }
 
 /* The KPI omits the time that a run waits for answers that never come, so the band of the last members ends where it has that length. */
-static void fit_end(const struct seats *seats, struct seated_run *run, double beyond_s)
+static void fit_end(const struct seats *seats, struct member_run *run, double beyond_s)
 {
 	const size_t n = run->n_validators, last = run->first + run->n_rows - n;
 	for (size_t list = run->first; list < last; list += n) {
@@ -100,7 +47,7 @@ static void fit_end(const struct seats *seats, struct seated_run *run, double be
 }
 
 /* Writes a line for each period in which is_marked holds, and returns their number. */
-static size_t write_periods(const struct seats *seats, const struct seated_run *run, size_t validator, FILE *out)
+static size_t write_periods(const struct seats *seats, const struct member_run *run, size_t validator, FILE *out)
 {
 	const size_t n_lists = run->n_rows / run->n_validators;
 	size_t n_periods = 0;
@@ -138,12 +85,12 @@ static enum member_kind kind_of(const struct seats *seats, size_t row)
 		return MEMBER_ATTACKER;
 	}
 	const bool is_faulty = seats->faulty >= 0 &&
-		block_number(seats->block, seats->schema, row, (size_t)seats->faulty) != 0;
+		block_number(seats->table.block, seats->table.schema, row, (size_t)seats->faulty) != 0;
 	return is_faulty ? MEMBER_FAULTY : MEMBER_HONEST;
 }
 
 static void draw_members(
-	const struct seats *seats, const struct seated_run *run, enum member_kind kind, struct plot *plot)
+	const struct seats *seats, const struct member_run *run, enum member_kind kind, struct plot *plot)
 {
 	static const char *const titles[] = {"honest members", "attacking members", "faulty members"};
 	static const size_t colours[] = {COLOUR_HONEST, COLOUR_ATTACKER, COLOUR_FAULTY};
@@ -167,7 +114,7 @@ static void draw_members(
 
 static void draw_run(const struct seats *seats, size_t p, struct plot *plot)
 {
-	const struct seated_run *run = &seats->runs[seats->shown[p]];
+	const struct member_run *run = &seats->table.runs[seats->table.shown[p]];
 	const double n = (double)run->n_validators, band = n * BAND_SHARE;
 	plot_panel(plot,
 		&(struct panel){.column = p % plot->n_side_by_side,
@@ -198,39 +145,17 @@ static void draw_run(const struct seats *seats, size_t p, struct plot *plot)
 	fputs("\n", plot->script);
 }
 
-static void write_caption(const struct seats *seats, char caption[CAPTION_MAX])
-{
-	const struct layout *layout = &seats->layout;
-	const size_t n = layout->axes[AXIS_PANEL].n;
-	bool *shown = memory_zeroed(layout->frame->n_rows, sizeof(*shown));
-	snprintf(
-		caption, CAPTION_MAX, "Bars show when each validator was a member. The figure shows run%s ", n > 1 ? "s" : "");
-	for (size_t p = 0; p < n; p++) {
-		char number[24];
-		snprintf(number, sizeof(number), "%zu", frame_ending(layout->frame, seats->shown[p]).run);
-		list_append(caption, CAPTION_MAX, number, p, n);
-		shown[seats->shown[p]] = true;
-	}
-	text_append(caption, CAPTION_MAX, ".");
-	layout_describe(layout, caption, CAPTION_MAX);
-	struct pivot pivot;
-	pivot_open(&pivot, &(struct pivot_request){layout->frame, shown, layout->request.keys});
-	pivot_caveats(&pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, caption, CAPTION_MAX);
-	pivot_close(&pivot);
-	free(shown);
-}
-
 static enum figure_outcome draw_page(
 	const struct seats *seats, const struct figure_job *job, struct results_error *error)
 {
-	const struct axis *panels = &seats->layout.axes[AXIS_PANEL];
+	const struct axis *panels = &seats->table.layout.axes[AXIS_PANEL];
 	char title[300], caption[CAPTION_MAX];
 	double n_most = 0;
 	for (size_t p = 0; p < panels->n; p++) {
-		n_most = fmax(n_most, (double)seats->runs[seats->shown[p]].n_validators);
+		n_most = fmax(n_most, (double)seats->table.runs[seats->table.shown[p]].n_validators);
 	}
-	write_caption(seats, caption);
-	layout_title(&seats->layout, "seats over time", title, sizeof(title));
+	member_table_caption(&seats->table, "Bars show when each validator was a member.", caption);
+	layout_title(&seats->table.layout, "seats over time", title, sizeof(title));
 	struct page page = {.title = title,
 		.caption = caption,
 		.wide = panels->n > 1,
@@ -258,53 +183,36 @@ static enum figure_outcome draw_page(
 	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
 }
 
-/* A panel shows its first run beyond the bound, or else its first run. Returns why there is no figure, or NULL. */
-static const char *choose_runs(struct seats *seats, const struct figure_job *job)
+/* A panel shows its first run beyond the bound, or else its first run. */
+static enum figure_outcome draw_runs(struct seats *seats, const struct figure_job *job, struct results_error *error)
 {
-	struct layout *layout = &seats->layout;
+	struct member_table *table = &seats->table;
 	const struct shown_kpi *beyond = job_kpi(job, "time_over_bound_s");
-	bool has_run = false;
-	for (size_t row = 0; row < job->frame->n_rows; row++) {
-		layout->selected[row] &= seats->runs[row].n_rows > 0;
-		has_run |= layout->selected[row];
+	if (beyond == NULL) {
+		return job_refuse(error, MEMBER_TABLE_EMPTY);
 	}
-	if (!has_run || beyond == NULL) {
-		return "no run has the key `membership`";
+	if (!member_table_choose_runs(table, error)) {
+		return FIGURE_NOTHING;
 	}
-	layout_fill(layout, AXIS_PANEL, SIZE_MAX);
-	layout_finish(layout);
-	if (layout->axes[AXIS_PANEL].n > PANELS_MAX) {
-		return "each point needs a panel, and there are more than 12: select some with [[--where]]";
-	}
-	for (int pass = 0; pass < 2; pass++) {
-		for (size_t row = job->frame->n_rows; row-- > 0;) {
-			if (layout->selected[row] && (pass == 0 || beyond->values[row] > 0)) {
-				seats->shown[layout->axes[AXIS_PANEL].of_row[row]] = row;
-				fit_end(seats, &seats->runs[row], beyond->values[row]);
-			}
+	for (size_t row = job->frame->n_rows; row-- > 0;) {
+		if (table->layout.selected[row] && beyond->values[row] > 0) {
+			table->shown[table->layout.axes[AXIS_PANEL].of_row[row]] = row;
+			fit_end(seats, &table->runs[row], beyond->values[row]);
 		}
 	}
-	return NULL;
+	return draw_page(seats, job, error);
 }
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
-	struct seats seats = {0};
-	seats.block = job_table(job, "membership", &seats.schema, error);
-	if (seats.block == NULL || !find_columns(&seats)) {
+	struct seats seats;
+	if (!member_table_open(&seats.table, job, 1U << TOLERATED, error)) {
 		return job_refuse_table(
 			error, "the file has no table of members (scenario: `record: [membership]`, with the key `membership`)");
 	}
-	seats.faulty = frame_has_labels(job->frame) ? schema_find(seats.schema, "faulty") : -1;
-	double *fingerprints = job_quantity(job, NULL)->values;
-	seats.runs = memory_zeroed(job->frame->n_rows, sizeof(*seats.runs));
-	find_runs(&seats, job, fingerprints);
-	layout_init(&seats.layout, job->frame, (const double *const[]){fingerprints}, 1, job_kept_keys(job));
-	const char *why = choose_runs(&seats, job);
-	const enum figure_outcome outcome = why != NULL ? job_refuse(error, FOR_CALLER(why))
-													: draw_page(&seats, job, error);
-	layout_free(&seats.layout);
-	free(seats.runs);
+	seats.faulty = frame_has_labels(job->frame) ? schema_find(seats.table.schema, "faulty") : -1;
+	const enum figure_outcome outcome = draw_runs(&seats, job, error);
+	member_table_close(&seats.table);
 	return outcome;
 }
 
