@@ -6,7 +6,7 @@
 #include "results/repairs.h"
 #include "results/settings.h"
 
-/* Finds the repairs that a file needs, and renames the cases in its header. The caller frees `stored_scenario`. */
+/* Finds the repairs that a file needs, and renames the cases and the headings in its header. The caller frees `stored_scenario`. */
 struct file_repairs older_header_repair(struct results_file *file, struct results_header *header);
 
 /* Renames the cases in rows of the table of runs. */

@@ -18,8 +18,7 @@ const char *frame_part_setting(const struct frame *frame, size_t row, const char
 
 const char *frame_part_start(const struct frame *frame, size_t row, const char *part)
 {
-	const char *start = frame_part_setting(frame, row, "traits.start", part); /* older files lack it */
-	return start[0] != '\0' ? start : frame_part_setting(frame, row, part, "from");
+	return frame_part_setting(frame, row, "traits.start", part);
 }
 
 static double end_s(const struct frame *frame, size_t row)
@@ -62,7 +61,7 @@ void frame_copy_part_times(const struct frame *frame, size_t row, struct point_s
 				break;
 			}
 			settings_put(to, to_row, PHRASE("%s.kind", part.text), kind);
-			settings_put(to, to_row, PHRASE("%s.from", part.text), frame_part_start(frame, row, part.text));
+			settings_put(to, to_row, PHRASE("traits.start.%s", part.text), frame_part_start(frame, row, part.text));
 			settings_put(to, to_row, KEY_END, PHRASE("%.17g", end_s(frame, row)));
 		}
 	}

@@ -110,7 +110,8 @@ TEST(headings_say_that_views_and_blocks_are_counted)
 	write_file("t.yaml", CRASH "protocol: hotstuff\n");
 	expect("$SYNOD run t.yaml --long", 0, "views given up");
 	expect(
-		"$SYNOD run t.yaml --json --kpi 'given up,lost' | tr -d '\\n' | grep 'views_given_up.*blocks_lost'", 0, NULL);
+		"$SYNOD run t.yaml --json --kpi 'views given up,blocks lost' | tr -d '\\n' | grep 'views_given_up.*blocks_lost'",
+		0, NULL);
 }
 
 TEST(a_note_about_a_mean_reaches_the_related_kpis)

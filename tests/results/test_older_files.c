@@ -2,6 +2,7 @@
 #include "fixture.h"
 
 #include "base/note_list.h"
+#include "results/kpi_looks.h"
 #include "results/outcome.h"
 #include "results/repairs.h"
 
@@ -165,6 +166,71 @@ TEST(a_scenario_is_renamed_whichever_runs_its_file_has)
 		state, header, (struct table_schema){1, columns}, &(union cell){.string = "one lie"}, 1);
 	assert_string_equal(results_header(file)->scenario,
 		"title: 'one lie'\nzip: {case: [no equivocation, \"equivocation\"]}\npanels: [{where: case=equivocation}]\n");
+	results_close(file);
+}
+
+static struct results_file *with_kpis(void **state, struct results_header header, const char *further_kpi)
+{
+	const struct column columns[] = {{"blocks_lost"}, {"seats_of_attackers"}, {"served_in_time"}, {further_kpi}};
+	return written(state, header, (struct table_schema){COUNT(columns), columns}, (union cell[COUNT(columns)]){}, 1);
+}
+
+TEST(retired_headings_become_names_in_rules_and_options_and_headings_in_tables)
+{
+	const struct results_header header = {.synod_version = "2.0.0",
+		.scenario = "title: all kpi: lost\nreplications:\n  until:\n  - kpi: Lost # first\n"
+					"  - {\"kpi\": 'attackers'' seats %', halfwidth: 1 %}\n  - kpi: lost_messages\n",
+		.settings = "replications.until.0.kpi\tLost\tall\nsummary.looks.served_in_time\t0 4 0 0 0 0 1 in time\tall\n"};
+	struct results_file *file = with_kpis(state, header, "lost_messages");
+	assert_string_equal(results_header(file)->scenario,
+		"title: all kpi: lost\nreplications:\n  until:\n  - kpi: blocks_lost # first\n"
+		"  - {\"kpi\": 'seats_of_attackers', halfwidth: 1 %}\n  - kpi: lost_messages\n");
+	assert_string_equal(settings_get(results_settings(file), 0, "replications.until.0.kpi"), "blocks_lost");
+	assert_string_equal(
+		kpi_stored_looks(results_settings(file), "served_in_time").shown.heading, "time with none late");
+	static const char *const options[][2] = {{"--kpi=in-time %", "--kpi=served_in_time"},
+		{"--y=served in time", "--y=served_in_time"}, {"--title=lost", "--title=lost"}};
+	for (size_t i = 0; i < COUNT(options); i++) {
+		char *renamed = repairs_rename(results_repairs(file), options[i][0]);
+		assert_string_equal(renamed, options[i][1]);
+		free(renamed);
+	}
+	results_close(file);
+}
+
+TEST(a_retired_heading_stays_in_a_newer_file_and_as_the_name_of_a_kpi)
+{
+	static const char *const files[][2] = {{"2.1.0", "items"}, {"2.0.0", "lost"}};
+	for (size_t i = 0; i < COUNT(files); i++) {
+		const struct results_header header = {
+			.synod_version = files[i][0], .scenario = "replications: {until: [{kpi: lost}]}"};
+		struct results_file *file = with_kpis(state, header, files[i][1]);
+		assert_string_equal(results_header(file)->scenario, header.scenario);
+		results_close(file);
+	}
+}
+
+TEST(a_note_on_further_points_continues_its_predecessor)
+{
+	const struct results_header header = {.scenario = "",
+		.synod_version = "1.8.0",
+		.notes = "first\nsecond\n",
+		.note_records = "congestion mae\nfurther-points\n"};
+	struct results_file *file = with_kpis(state, header, "items");
+	assert_string_equal(results_header(file)->note_records, "congestion mae\nfurther-points continues=1\n");
+	results_close(file);
+}
+
+TEST(the_parts_of_an_older_file_begin_with_their_key_from)
+{
+	const struct results_header header = {.scenario = "",
+		.synod_version = "0.6.0",
+		.settings = "attacks.0.from\t3 s\tall\nattacks.0.kind\tsilent\tall\nfaults.0.from\t1 s\t0\n"
+					"faults.0.from\t9 s\t1\nfaults.0.kind\tcrash\tall\nsummary.points\t2\tall\n"};
+	struct results_file *file = with_kpis(state, header, "items");
+	assert_string_equal(settings_get(results_settings(file), 1, "traits.start.attacks.0"), "3 s");
+	assert_string_equal(settings_get(results_settings(file), 0, "traits.start.faults.0"), "1 s");
+	assert_string_equal(settings_get(results_settings(file), 1, "traits.start.faults.0"), "9 s");
 	results_close(file);
 }
 

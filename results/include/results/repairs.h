@@ -7,17 +7,18 @@
 
 /* The texts belong to the file. */
 struct file_repairs {
-	const char *stored_scenario; /* the scenario before any case was renamed */
+	const char *stored_scenario; /* the scenario before anything was renamed */
 	const char *defaults;   /* the defaults that the scenario omits, as an argument of `--set`; NULL: it has them */
 	bool omits_inputs;      /* the header does not list the data files that the runs have read */
-	unsigned renamed_cases; /* a bit for each old name that repairs_rename_cases replaces */
+	unsigned renamed_cases; /* a bit for each old name that repairs_rename replaces */
+	unsigned retired_headings; /* the same for the headings of KPIs */
 };
 
 const struct file_repairs *results_repairs(const struct results_file *file);
 
-/* Copies a text that belongs to the file, such as the condition "case=two lies", with today's names for the file's cases. The
- * caller frees the copy. */
-char *repairs_rename_cases(const struct file_repairs *repairs, const char *text);
+/* Copies a text that belongs to the file, such as the condition "case=two lies", with today's names for the file's cases
+ * and KPIs. The caller frees the copy. */
+char *repairs_rename(const struct file_repairs *repairs, const char *text);
 
 /* Like results_table for the table of runs, but without the columns that results_table estimates if the file does not have
  * them. These rows have the schema of results_schema and results_read. */

@@ -504,11 +504,9 @@ TEST(headings_are_names)
 	assert_string_equal(kpi_called("latency ms"), "latency_mean_s");
 	assert_string_equal(kpi_called("latency h"), "latency_mean_s");
 	assert_string_equal(kpi_called("items/h"), "throughput_per_s");
-	assert_string_equal(kpi_called("In time"), kpi_called("in time"));
+	assert_string_equal(kpi_called("Leader Changes"), "leader_changes");
 	assert_string_equal(kpi_called("attacks accepted %"), "false_accept_rate");
-	assert_string_equal(kpi_called("lies accepted %"), "false_accept_rate"); /* headings until 1.8 */
-	assert_string_equal(kpi_called("leaders+"), "leader_changes");
-	assert_string_equal(kpi_called("in time %"), "served_in_time");
+	assert_string_equal(kpi_called("lies accepted"), "lies accepted"); /* only stored files have this heading */
 	assert_string_equal(kpi_called("throughput-per-s"), "throughput_per_s");
 	assert_string_equal(kpi_called("unsafe"), "unsafe");
 	assert_null(kpi_called(NULL));
