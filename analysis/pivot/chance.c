@@ -62,10 +62,9 @@ void pivot_say_chance(const struct pivot *pivot, char *out, size_t size)
 	static const char *const words[CHANCES] = {"timing (delays or arrivals)", "choice of attackers", "falsified values",
 		"choice or order of samples", "split of the training samples among the validators", "noise"};
 	const struct frame *frame = pivot->request.frame;
-	if (frame->table != NULL || frame->file == NULL) {
-		return;
+	if (frame->table != NULL || frame->file == NULL || results_header(frame->file)->settings == NULL) {
+		return; /* only the stored facts of the plugins tell what is random */
 	}
-	const bool has_settings = results_header(frame->file)->settings != NULL;
 	bool drawn[CHANCES] = {false}, is_random = false;
 	size_t n_same_rows = 0, n_drawn = 0;
 	struct pivot points;
@@ -73,7 +72,7 @@ void pivot_say_chance(const struct pivot *pivot, char *out, size_t size)
 	for (const struct pivot_cell *cell = points.cells; cell < points.cells + points.n; cell++) {
 		is_random |= cell->n_replications > 1 && !cell->identical;
 		drawn[CHANCE_TIMING] |= cell->estimate.n > 1 && !cell->constant;
-		n_same_rows += has_settings && find_chances(frame, cell->row, drawn);
+		n_same_rows += find_chances(frame, cell->row, drawn);
 	}
 	for (size_t i = 0; i < CHANCES; i++) {
 		n_drawn += drawn[i];
@@ -85,8 +84,7 @@ void pivot_say_chance(const struct pivot *pivot, char *out, size_t size)
 				list_append(out, size, words[i], n_said++, n_drawn);
 			}
 		}
-		text_append(
-			out, size, "%s.", has_settings ? "" : "; this older file does not record other sources of randomness");
+		text_append(out, size, ".");
 	}
 	if (n_same_rows > 0) {
 		SAY(out, size,

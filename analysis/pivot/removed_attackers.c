@@ -19,7 +19,8 @@ void mark_removals(struct pivot *pivot)
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		if (pivot->of_row[row] != SIZE_MAX && pivot->counted[row] && removed[row] > 0) {
 			struct pivot_cell *cell = &pivot->cells[pivot->of_row[row]];
-			const double lost = mean[row] < peak[row] ? 1 - mean[row] / peak[row] : 1; /* older files lack the mean */
+			const double lost = mean[row] < peak[row] ? 1 - mean[row] / peak[row]
+													  : 1; /* all, unless the mean shows less */
 			cell->seats_lost += lost / (double)cell->counts.n_runs;
 		}
 	}

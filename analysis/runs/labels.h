@@ -28,8 +28,8 @@ struct quantity {
 	const char *of;            /* for a share: the KPI that counts the whole, or NULL */
 };
 
-/* Describes a column. `largest`, the largest absolute value, determines the prefix, such as ms or kB. Columns of older
- * files have no label, and are described by their name. */
+/* Describes a column. `largest`, the largest absolute value, determines the prefix, such as ms or kB. A column without a
+ * label is described by its name. */
 struct quantity quantity_describe(const struct column *column, double largest);
 
 /* The label of an axis, and what a figure must know about it. It points to texts that others own. */

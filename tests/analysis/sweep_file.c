@@ -179,7 +179,7 @@ void sweep_write(const char *path, const struct sweep *sweep)
 		{"verdict", COLUMN_STRING, "", ""},
 		{"verdict_reason", COLUMN_STRING, "", ""},
 		{"latency_mean_s", COLUMN_REAL, "s", "", "mean latency", SORT_TIME},
-		{"messages_per_instance", COLUMN_REAL, "", "", "messages per instance", SORT_VALUE},
+		{"messages_per_item", COLUMN_REAL, "", "", "messages per item", SORT_VALUE},
 		{"bytes", COLUMN_INT, "bytes", "", "traffic", SORT_COUNT},
 		{"items", COLUMN_INT, "", "", "items", SORT_COUNT},
 		{"unanswered", COLUMN_INT, "", "", "unanswered", SORT_COUNT},

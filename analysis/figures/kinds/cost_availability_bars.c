@@ -23,9 +23,8 @@ static bool is_availability(const struct figure_job *job)
 
 static void cost_read(struct cost *cost, const struct figure_job *job)
 {
-	/* Protocols put different numbers of items into an instance. Files of version 0.1 have no messages per item. */
-	const bool per_item = schema_find(job->frame->schema, "messages_per_item") >= 0;
-	const char *const costs[] = {per_item ? kpi_as_in_table(job->frame, "messages_per_item") : "messages_per_instance",
+	/* Protocols put different numbers of items into an instance. */
+	const char *const costs[] = {kpi_as_in_table(job->frame, "messages_per_item"),
 		kpi_as_in_table(job->frame, "bytes_per_item"), "latency_mean_s"};
 	static const char *const service[] = {"availability", "outage_max_s"};
 	const char *const one[] = {job->request->kpi};

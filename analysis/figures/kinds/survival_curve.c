@@ -102,17 +102,15 @@ static const char *name_absent(const struct curves *curves, const struct kpi_eve
 static void show_false_alarms(struct curves *curves)
 {
 	struct shown_kpi *missed = job_kpi(curves->job, "false_accept_rate");
-	struct shown_kpi *honest = job_kpi(curves->job, "honest_reject_rate"); /* older files lack it */
-	struct shown_kpi *alarms = honest != NULL ? honest : job_kpi(curves->job, "false_reject_rate");
+	struct shown_kpi *alarms = job_kpi(curves->job, "honest_reject_rate");
 	if (missed == NULL || alarms == NULL) {
 		return;
 	}
 	layout_measure(&curves->layout, missed);
 	layout_measure(&curves->layout, alarms);
 	const bool of_faults = frame_speaks_of_faults(curves->job->frame);
-	const char *good = honest != NULL ? "honest" : "unchanged";
 	curves_caption_add(curves, " A detection is any rejected %s; a false alarm is a rejected %s one.",
-		of_faults ? "faulty reading" : "falsified prediction", of_faults ? "sound" : good);
+		of_faults ? "faulty reading" : "falsified prediction", of_faults ? "sound" : "honest");
 	size_t n_by_chance = 0;
 	for (size_t c = 0; c < curves->n_curves; c++) {
 		struct curve *curve = &curves->all[c];

@@ -68,7 +68,7 @@ TEST_WITH(test_cost_numbers, folder_setup, folder_teardown)
 	 * nothing and must not count as further replications. */
 	double half = 3.1824463053 * sqrt(500.0 / 3 / 4);
 	expect_row(data, "# mean latency (ms):  raft", 0, 1, 215, 215 - half, 215 + half, 4);
-	expect_row(data, "# messages per instance:  pbft", 0, ANY, 36);
+	expect_row(data, "# messages per item:  pbft", 0, ANY, 36);
 	expect_row(data, "# traffic per item (kB):  pbft", 0, ANY, 60);
 	/* What is right depends on the scorer as well: a mean over scorers is no bar. */
 	assert_null(strstr(data, "corrupted"));
@@ -626,9 +626,9 @@ TEST_WITH(test_bar_labels, folder_setup, folder_teardown)
 {
 	const char *path = in_folder(state, "sweep.h5"), *figures = in_folder(state, "figures");
 	sweep_write(path, &(struct sweep){0});
-	struct figures_request request = *FIGURES(path, figures, .kind = "cost", .kpi = "messages_per_instance");
+	struct figures_request request = *FIGURES(path, figures, .kind = "cost", .kpi = "messages_per_item");
 	expect_figures(&request, 0);
-	expect_text(file_text(figures, "cost-messages_per_instance.gp"), "with labels");
+	expect_text(file_text(figures, "cost-messages_per_item.gp"), "with labels");
 	/* Twelve bars lie in named rows, unless an option refers to their axes. In a grey print, tints could be taken for colours. */
 	expect_figures(FIGURES(path, figures, .kind = "accuracy", .by = "protocol", .width = FIGURE_COLUMN), 0);
 	expect_text(file_text(figures, "accuracy-by-protocol.gp"), "'protocol: raft'", "'mad scorer, no attackers'",
