@@ -15,8 +15,8 @@ static const struct param regions_params[] = {
 				"sae1), aws-bftsmart (usw2, euw1, sae1, apse2), azure (east-us, west-us, north-central-us, "
 				"sweden-central, germany-west-central, uk-south, france-central, australia-east, japan-east), "
 				"internet (na, eu, sa, ap, jp, au)"},
-	{PARAM(NAMES, "place", struct latency_regions, place),
-		.flags = PARAM_IN_LEGEND, .means = "validators placed in turn in {}",
+	{PARAM(NAMES, "place", struct latency_regions, place), .flags = PARAM_IN_LEGEND,
+		.means = "validators placed in turn in {}",
 		.help = "list with the region of each validator. Use the names in the matrix, or full names such as "
 				"us-east-1. If there are more validators than entries, the list is repeated. By default, validators "
 				"are spread over all regions of the matrix"},

@@ -64,9 +64,8 @@ void facts_visit(const struct plugin_value *value, const struct fact_visitor *vi
 /* Does facts_visit find this phrase? It must be in the tables: plugin_declares(&scenario->aggregator, "weighs by stake"). */
 bool plugin_declares(const struct plugin_value *value, const char *phrase);
 
-/* The setting of the plugin's own parameter that declares this phrase, such as the list of "lists victims". The trait's
- * meaning gives its type. NULL: there is none, or the value has no settings. This is for a setting that many plugins may have.
- * A single plugin offers a typed function instead, such as training_outline. */
+/* The setting of the plugin's own parameter that declares this phrase, such as "lists victims", for phrases that many
+ * plugins may declare. The trait's meaning gives its type. NULL: there is none, or the value has no settings. */
 const void *plugin_setting(const struct plugin_value *value, const char *phrase);
 
 #endif

@@ -257,8 +257,8 @@ static void warn_of_kept_rounds(
 	const struct training_outline training = training_outline(&scenario->workload);
 	const struct training_work *work = &training.work;
 	char key[32];
-	if (!training.is_training || scenario->n_validators == 1 || plugin_declares(&scenario->protocol, "offers an exchange") ||
-		!find_cause_of_lag(scenario, key)) {
+	if (!training.is_training || scenario->n_validators == 1 ||
+		plugin_declares(&scenario->protocol, "offers an exchange") || !find_cause_of_lag(scenario, key)) {
 		return;
 	}
 	double round_bytes = work->gradients_bytes + work->model_bytes;

@@ -2,11 +2,40 @@
 #include "study.h"
 
 #include "base/poison.h"
+#include "workloads/training_outline.h"
+
+#include <string.h>
 
 #define TRAINING \
 	"validators: 7\nnetwork: {latency: 10 ms}\nstop: {items: 6, events: 500000}\n" \
 	"workload: {kind: fltrain, data: synthetic, rows: 60, features: 3, classes: 3"
 #define TWO ", sessions: 2, plan: {begins: [0, 1], members: [[0, 1, 2], [1, 2]]}"
+
+/* 601 items need 301 rounds in each of two sessions. The second point is no training. */
+TEST(the_outline_has_the_settings_of_a_training_and_is_empty_for_other_workloads)
+{
+	static const char text[] =
+		"validators: 4\nprotocol: pbft\nstop: {items: 601}\nsweep:\n  workload:\n"
+		"  - {kind: fltrain, sessions: 2, plan: {members: [[0, 1, 2], [1, 2]]}, quorum_share: 0.75, compute: 30 ms,\n"
+		"     store: {bandwidth: 8 Mbit/s}}\n"
+		"  - {kind: requests}\n";
+	struct diagnostics *diagnostics = diagnostics_create();
+	struct scenario_file *file = scenario_parse(text, strlen(text), "test.yaml", ".", nullptr, 0, diagnostics);
+	assert_non_null(file);
+	const struct training_outline training = training_outline(&scenario_point(file, 0)->workload);
+	assert_true(training.is_training);
+	assert_int_equal(training.n_rounds, 301);
+	assert_false(training.has_default_rounds);
+	assert_true(training.work.n_rounds == 602);
+	assert_int_equal(training.members.groups[1].n, 2);
+	assert_true(training.quorum_share == 0.75);
+	assert_int_equal(training.compute_ns, 30'000'000);
+	assert_true(training.store_bandwidth_bps == 8e6);
+	assert_int_equal(training.cohort, 0); /* the default of this key needs a population */
+	assert_false(training_outline(&scenario_point(file, 1)->workload).is_training);
+	scenario_close(file);
+	diagnostics_destroy(diagnostics);
+}
 
 /* Gateways are validators that have never been down, and no member is one of them. */
 TEST(members_that_have_been_down_start_their_session)

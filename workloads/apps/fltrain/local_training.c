@@ -262,9 +262,8 @@ void PRECISE(worker_compute)(struct worker *worker, const struct fltrain_shared 
 	}
 	const bool is_plain = attack == NULL && settings->local_steps == 1 && worker->momentum[0] == NULL &&
 		settings->compression == COMPRESSION_NONE;
-	learn(shared,
-		&(struct lesson){shard, settings->minibatch, node, seed, attack, is_plain ? out : NULL, is_again}, version,
-		row, &scratch);
+	learn(shared, &(struct lesson){shard, settings->minibatch, node, seed, attack, is_plain ? out : NULL, is_again},
+		version, row, &scratch);
 	for (uint32_t k = 0; attack != NULL && k < shared->n_numbers; k++) {
 		row[k] *= (scalar)attack->scale;
 	}
