@@ -8,6 +8,7 @@ names = [
   'application',
   'arrivals',
   'dimweight',
+  'fits',
   'fltrain',
   'jobs',
   'kv',
