@@ -3,6 +3,7 @@
 
 #include "predictors/cholesky.h"
 #include "predictors/predictors.h"
+#include "predictors/tridiagonal.h"
 
 #include "add_plugins.h"
 #include "workloads/builtin.h"
@@ -126,4 +127,70 @@ TEST(cholesky_leaves_out_a_dependent_column)
 	assert_near(b[0], 0, 0);
 	assert_near(b[1], 2, 0);
 	assert_near(b[2], 3, 0);
+}
+
+/* Reduces the matrix of the elements rho^|i - j| - less I, with y = (1, ..., 1). Unused elements are NaN. */
+static struct tridiagonal reduce_powers(size_t n, double rho, double less, struct arena *arena)
+{
+	const size_t stride = tridiagonal_stride(n);
+	double *lower = arena_array(arena, double, stride *stride), *y = arena_array(arena, double, n);
+	for (size_t i = 0; i < stride; i++) {
+		for (size_t j = 0; j < stride; j++) {
+			lower[i * stride + j] = j <= i && i < n ? pow(rho, (double)(i - j)) - less * (i == j) : NAN;
+		}
+	}
+	for (size_t i = 0; i < n; i++) {
+		y[i] = 1;
+	}
+	return tridiagonal_reduce(lower, y, n, arena);
+}
+
+/* The first matrix is the covariance of an AR(1) process, whose determinant and inverse are known. The second has only
+ * ones, so its eigenvalues are n and 0, and the reduction runs out of rows to reflect. */
+TEST(a_tridiagonal_form_gives_determinants_and_inverses)
+{
+	const double rho = .75, shift = .125;
+	for (size_t size = 1; size <= 19; size++) {
+		SCOPED(arena, arena) = {};
+		const double n = (double)size;
+		const struct tridiagonal process = reduce_powers(size, rho, shift, &arena);
+		struct shifted shifted = tridiagonal_shift(&process, shift);
+		assert_near(shifted.log_determinant, (n - 1) * log(1 - rho * rho), 1e-12);
+		assert_near(shifted.product, 1 + (n - 1) * (1 - rho) / (1 + rho), 1e-12);
+
+		const struct tridiagonal ones = reduce_powers(size, 1, 0, &arena);
+		shifted = tridiagonal_shift(&ones, shift);
+		assert_near(shifted.log_determinant, log(n + shift) + (n - 1) * log(shift), 1e-12);
+		assert_near(shifted.product, n / (n + shift), 1e-12);
+	}
+}
+
+/* NumPy's `solve` and `slogdet` found these settings, by trying the whole grid. */
+TEST(gp_chooses_the_most_likely_settings)
+{
+	enum { N = 45 };
+	static const struct {
+		double roughness;
+		const char *search, *best;
+	} cases[] = {
+		{0, "gp", "gp length=1 noise=1e-5"},
+		{.05, "gp", "gp length=1 noise=1e-3"},
+		{.05, "gp noise=1e-4", "gp length=2 noise=1e-4"},
+		{.6, "gp", "gp length=1 noise=0.1"},
+		{.6, "gp length=0.5", "gp length=0.5 noise=0.1"},
+	};
+	for (size_t k = 0; k < sizeof(cases) / sizeof(*cases); k++) {
+		SCOPED(arena, arena) = {};
+		double x[N][2], target[N];
+		for (int i = 0; i < N; i++) {
+			x[i][0] = i * 7 % N / 10.0;
+			x[i][1] = i * i % 13 / 5.0;
+			target[i] = sin(1.5 * x[i][0]) + x[i][1] + cases[k].roughness * (i * i * i % 11 - 5) / 5;
+		}
+		const struct dataset sample = {.n = N, .n_features = 2, .x = x[0], .target = target};
+		const struct trained found = train(&arena, &sample, cases[k].search);
+		const struct trained best = train(&arena, &sample, cases[k].best);
+		const double at[] = {1.23, .45};
+		assert_near(found.method->output(found.model, at), best.method->output(best.model, at), 0);
+	}
 }
