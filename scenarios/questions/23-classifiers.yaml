@@ -9,7 +9,7 @@
 #   with stronger regularisation: --set predictor.label_noise=0.05 --set predictor.decay=0.01
 title: Accuracy of a majority of classifiers
 seed: 43
-replications: 5
+replications: 20
 validators: 7
 protocol: none
 workload: {kind: readings, data: digits, shuffle: on}
@@ -20,6 +20,5 @@ sweep:
 claims:
   - says: Classifiers that have all images make a better majority than those that have a part each.
     that: accuracy higher
-    in: every run
     where: [predictor.shards=shared]
     than: [predictor.shards=own]

@@ -2,6 +2,7 @@
 #include "settings.h"
 
 #include "predictors/cholesky.h"
+#include "predictors/lbfgs.h"
 #include "predictors/predictors.h"
 #include "predictors/tridiagonal.h"
 
@@ -192,5 +193,60 @@ TEST(gp_chooses_the_most_likely_settings)
 		const struct trained best = train(&arena, &sample, cases[k].best);
 		const double at[] = {1.23, .45};
 		assert_near(found.method->output(found.model, at), best.method->output(best.model, at), 0);
+	}
+}
+
+/* The sum of sqrt(1 + (scale (x - j))^2) is nearly flat far from its minimum, so that whole steps overshoot. */
+static double hyperbolas(void *context, double *gradient)
+{
+	const double *x = context;
+	double sum = 0;
+	for (int j = 0; j < 5; j++) {
+		const double scale = 1 << j, off = scale * (x[j] - j), height = sqrt(1 + off * off);
+		gradient[j] = scale * off / height;
+		sum += height;
+	}
+	return sum;
+}
+
+TEST(lbfgs_finds_a_badly_scaled_minimum)
+{
+	SCOPED(arena, arena) = {};
+	double x[] = {9, -9, 9, -9, 9};
+	lbfgs_minimise(&(struct objective){5, x, hyperbolas, x}, 100, 0, &arena);
+	for (int j = 0; j < 5; j++) {
+		assert_near(x[j], j, 1e-6);
+	}
+}
+
+/* Without a penalty, a model with one binary feature predicts the frequencies of the classes in both groups. With a
+ * penalty, the expected values are those of scikit-learn without an intercept, on the standardised feature and a 1. */
+TEST(logistic_reaches_the_minimum_of_its_loss)
+{
+	enum { N = 80 };
+	static const double classes[2][8] = {{0, 0, 0, 0, 0, 1, 1, 2}, {0, 1, 1, 1, 2, 2, 2, 2}};
+	static const struct {
+		const char *settings;
+		double tolerance, expected[2][3];
+	} cases[] = {
+		{"logistic decay=0", 1e-3, {{.625, .25, .125}, {.125, .375, .5}}},
+		{"logistic decay=0.5", 1e-3, {{.4542, .2950, .2509}, {.2534, .3466, .4000}}},
+		{"logistic decay=0.5 batch=40", 1e-2, {{.4542, .2950, .2509}, {.2534, .3466, .4000}}},
+	};
+	double x[N], target[N], probabilities[3];
+	for (size_t i = 0; i < N; i++) {
+		x[i] = (double)(i % 2);
+		target[i] = classes[i % 2][i / 2 % 8];
+	}
+	const struct dataset sample = {.n = N, .n_features = 1, .x = x, .target = target, .n_classes = 3};
+	for (size_t k = 0; k < sizeof(cases) / sizeof(*cases); k++) {
+		SCOPED(arena, arena) = {};
+		const struct trained logistic = train(&arena, &sample, cases[k].settings);
+		for (size_t group = 0; group < 2; group++) {
+			logistic.method->probabilities(logistic.model, &x[group], probabilities);
+			for (size_t c = 0; c < 3; c++) {
+				assert_near(probabilities[c], cases[k].expected[group][c], cases[k].tolerance);
+			}
+		}
 	}
 }
