@@ -1,9 +1,10 @@
-# The questions of docs/topics/questions.md, read by tools/questions.sh. The folder tools/answers/ has the words of their
-# answers. Numbers come from the results, by the commands in $(...). A scenario's claims and the
+# The questions of scenarios/questions/README.md, read by tools/questions.sh. The folder tools/answers/ has the words of
+# their answers. Numbers come from the results, by the commands in $(...). A scenario's claims and the
 # functions holds_... state the conclusions that are tried at its neighbours.
 #
 # Each answer has three parts: what happened in our study and why, the variations in which it also held, and those in which
-# it did not. A new counterexample adds an item to the last part, and never a condition to the first.
+# it did not. A new counterexample adds an item to the last part, and never a condition to the first. The manual quotes
+# the first sentence of each answer (tools/answers/overview.sh), so that sentence must make sense by itself.
 # shellcheck shell=sh
 
 # shellcheck disable=SC2034 # the answers use these labels of their second and third parts
@@ -15,22 +16,22 @@ held='**Where it also held.**' not_held='**Where it did not hold.**'
 
 answers() {
 	cat <<END
-# Research questions and answers
+# Full answers to the research questions
 
-This page answers 27 research questions with small simulation studies. Each answer first says what happened in our study and why. It then lists the variations of the study in which the result also held, and those in which it did not. These lists cover only what we tried, so test your own setting before you rely on a result. Five of the questions continue an earlier one, and are answered directly below it. Questions 01 to 12 come from [BlockchainDT](../validation/systems.md#blockchaindt), a ledger of parcel weights.
+This page answers 27 research questions with small simulation studies. Each answer first says what happened in our study and why. It then lists the variations of the study in which the result also held, and those in which it did not. These lists cover only what we tried, so test your own setting before you rely on a result. Five of the questions continue an earlier one, and are answered directly below it. Questions 01 to 12 come from [BlockchainDT](../../docs/validation/systems.md#blockchaindt), a ledger of parcel weights.
 
-Every study ships with synod, and \`synod list scenarios\` shows it under the number of its question. For example, \`synod run questions/08-consistency\` repeats study 08 and tests its [claims](claims.md). The comment at the top of each scenario file gives the options for its variations.
+Every study ships with synod, and \`synod list scenarios\` shows it under the number of its question. For example, \`synod run questions/08-consistency\` repeats study 08 and tests its [claims](../../docs/topics/claims.md). The comment at the top of each scenario file gives the options for its variations.
 
-The answers use the terms of [How a simulation works](workloads/README.md), and these conventions:
+The answers use the terms of [How a simulation works](../../docs/topics/workloads/README.md), and these conventions:
 
 - Brackets give the 95 % confidence interval of a number. They are omitted if both ends are within 5 % of the number.
 - Unless an answer says otherwise, validators have equal stakes and one CPU core each.
 - An *instance* is one execution of the consensus protocol, which orders one batch of requests. A *shard* is one validator's part of the training data.
-- In many studies, the validators predict [the billable weights of parcels](workloads/dimweight.md). For light parcels, a formula based on the volume replaces the validator's model. A variation *with the model alone* switches this formula off (\`volumetric: off\`).
+- In many studies, the validators predict [the billable weights of parcels](../../docs/topics/workloads/dimweight.md). For light parcels, a formula based on the volume replaces the validator's model. A variation *with the model alone* switches this formula off (\`volumetric: off\`).
 - The scorer \`mad\` rejects predictions that are far from the median.
-- The *worst attack found* is the result of [an automatic search](../guide/explore.md) of a few hundred runs, so worse attacks may exist.
+- The *worst attack found* is the result of [an automatic search](../../docs/guide/explore.md) of a few hundred runs, so worse attacks may exist.
 
-The following [attacks](../reference/attacks.md) appear in the answers:
+The following [attacks](../../docs/reference/attacks.md) appear in the answers:
 
 | attack | what the attacker does |
 |---|---|

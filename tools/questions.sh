@@ -1,6 +1,7 @@
 #!/bin/sh
-# Answers the questions of scenarios/questions/: runs each, draws its figure, writes docs/topics/questions.md, and says
-# which of its sentences have changed. No number is typed here: the functions below take them from the results.
+# Answers the questions of scenarios/questions/: runs each, draws its figure, writes the README.md of that folder and its
+# overview in docs/topics/questions.md, and says which sentences have changed. No number is typed here: the functions below
+# take them from the results.
 #
 #   sh tools/questions.sh SYNOD [05 ...]              from the top folder; all questions, or these alone
 #   sh tools/questions.sh SYNOD --seeds 9 [05 ...]    checks the page with nine other seeds instead; status 1: it is wrong
@@ -46,7 +47,7 @@ fi
 chosen=$* failed='' options=''
 top=${RESULTS:-$(mktemp -d)}
 mkdir -p "$top"
-page=docs/topics/questions.md
+page=scenarios/questions/README.md
 
 # What the functions have in common. number: what stands behind a name in JSON. shown: three digits, in a unit ($: the
 # price of a million). claim: a number with its standard error, which follows from the 95 % interval (Student's t, by
@@ -431,7 +432,7 @@ question() {
 	head -n 1 "$results/$name.answer"
 	if [ $# -gt 0 ]; then
 		figure "$name" "$name" "$@"
-		printf '\n![%s](../figures/questions/%s.svg)\n' "${name#*-}" "$name"
+		printf '\n![%s](../../docs/figures/questions/%s.svg)\n' "${name#*-}" "$name"
 	fi
 	tail -n +2 "$results/$name.answer"
 	if [ -n "$(neighbours)" ]; then
@@ -551,7 +552,7 @@ if [ "$n_seeds" -gt 0 ]; then
 	done
 	failed=$(contradicted "$@" | without_errors && for seed in $(seq "$n_seeds"); do cat "$top/$seed/wrong.txt"; done)
 else
-	mkdir -p docs/figures/questions
+	mkdir -p docs/figures/questions docs/topics
 	answer "$top"
 	without_errors "$top/questions.md" | without_narrow_intervals >"$top/page.md"
 	sentences "$page" >"$top/old.txt"
@@ -563,6 +564,7 @@ else
 		diff "$top/old.txt" "$top/new.txt" | grep '^[<>]' || :
 	fi
 	cp "$top/page.md" "$page"
+	sh "$(dirname "$0")/answers/overview.sh" <"$page" >docs/topics/questions.md
 	failed=$(cat "$top/wrong.txt")
 fi
 if [ -z "${RESULTS:-}" ]; then

@@ -41,7 +41,7 @@ def is_admitted(reply: str) -> bool:
         return not reply.startswith(("answer", "README")) and reply != ""
     if quotation[1] is None:
         return quotation[2] in Path("README.md").read_text()
-    sections = re.split(r"\n##+ ", Path("docs/topics/questions.md").read_text())
+    sections = re.split(r"\n##+ ", Path("scenarios/questions/README.md").read_text())
     return any(section.startswith(quotation[1]) and quotation[2] in section for section in sections)
 
 

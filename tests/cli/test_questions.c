@@ -1,7 +1,9 @@
-/* scenarios/questions/ and docs/topics/questions.md, which `./dev questions` makes of them. */
+/* scenarios/questions/, and the pages that `./dev questions` makes of them. */
 #include "program.h"
 
 #include <glob.h>
+
+#define ANSWERS "scenarios/questions/README.md"
 
 static glob_t questions;
 
@@ -41,7 +43,7 @@ TEST(each_runs)
 TEST(they_have_claims_that_fit)
 {
 	expect(
-		"cd $SOURCE/scenarios/questions && for f in $(ls | grep -v ^19-worst); do " /* this one starts a search */
+		"cd $SOURCE/scenarios/questions && for f in $(ls *.yaml | grep -v ^19-worst); do " /* this one starts a search */
 		"grep -q ^claims: $f && { $SYNOD check $f -q 2>&1 | grep -q libxgboost || $SYNOD check $f -q; } || { echo $f; exit 1; }; done",
 		0, NULL);
 }
@@ -49,7 +51,7 @@ TEST(they_have_claims_that_fit)
 TEST(each_has_an_answer_in_three_parts)
 {
 	char path[512];
-	snprintf(path, sizeof(path), "%s/docs/topics/questions.md", getenv("SOURCE"));
+	snprintf(path, sizeof(path), "%s/" ANSWERS, getenv("SOURCE"));
 	char *page = read_file(path, NULL);
 	for (size_t i = 0; i < questions.gl_pathc; i++) {
 		char heading[8];
@@ -69,41 +71,48 @@ TEST(each_has_an_answer_in_three_parts)
 	free(page);
 }
 
+TEST(the_overview_has_the_first_sentence_of_each_answer)
+{
+	write_file("answers.md", "# Title\n\nText.\n\n### 02. Is n > 4 slow?\n\nIt takes 1.5 s. That is long.\n\nMore.\n");
+	expect("sh $SOURCE/tools/answers/overview.sh <answers.md", 0,
+		"\n### 02. Is n > 4 slow?\n\nIt takes 1.5 s. [More](../../" ANSWERS "#02-is-n--4-slow)\n");
+	expect("cd $SOURCE && sh tools/answers/overview.sh <" ANSWERS " | diff - docs/topics/questions.md", 0, NULL);
+}
+
 /* A page of one question, whose sentence is true. Then its number is wrong, and then its direction. */
 TEST(other_seeds_contradict_only_false_sentences)
 {
-	expect("mkdir -p docs/topics tools scenarios/questions && touch docs/topics/questions.md", 0, NULL);
+	expect("mkdir -p tools scenarios/questions && touch " ANSWERS, 0, NULL);
 	write_file("scenarios/questions/01-wait.yaml",
 		"replications: 8\nstop: {items: 10}\nvalidators: 4\nworkload: requests\n"
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\nsweep: {protocol: [raft, pbft]}\n");
 	write_file("tools/answers.sh",
 		"answers() {\n\tquestion 01-wait 'How long?'\n}\n"
 		"answer_01() {\n\techo \"PBFT takes $(pair 01-wait latency_mean_s ms protocol raft pbft).\"\n}\n");
-	expect("sh $SOURCE/tools/questions.sh $SYNOD && cat docs/topics/questions.md", 0, " more.");
+	expect("sh $SOURCE/tools/questions.sh $SYNOD && cat " ANSWERS, 0, " more.");
 	const char *const check = "sh $SOURCE/tools/questions.sh $SYNOD --seeds 2";
 	char command[200];
 	snprintf(command, sizeof(command), "%s > said.txt && test ! -s said.txt", check);
 	expect(command, 0, NULL);
-	snprintf(command, sizeof(command), "sed -i 's/takes /takes 9/' docs/topics/questions.md; %s", check);
+	snprintf(command, sizeof(command), "sed -i 's/takes /takes 9/' " ANSWERS "; %s", check);
 	expect(command, 1, "PBFT takes 9");
-	snprintf(
-		command, sizeof(command), "sed -i 's/takes 9/takes /; s/ more/ less/' docs/topics/questions.md; %s", check);
+	snprintf(command, sizeof(command), "sed -i 's/takes 9/takes /; s/ more/ less/' " ANSWERS "; %s", check);
 	expect(command, 1, "less.\n  seed 1: PBFT takes ");
 }
 
 TEST(only_wide_intervals_are_printed)
 {
-	expect("mkdir -p docs/topics tools && : > docs/topics/questions.md", 0, NULL);
+	expect("mkdir -p tools scenarios/questions && : > " ANSWERS, 0, NULL);
 	write_file("tools/answers.sh",
 		"answers() {\n\techo 'A 20+-0.3 ms [19.2, 20.8], b 20 % [19.5, 22], c -4 [-4.1, -3.9], d 0 % [0, 2], nodes [0, 1].'\n}\n");
-	expect("sh $SOURCE/tools/questions.sh $SYNOD >/dev/null && cat docs/topics/questions.md", 0,
+	expect("sh $SOURCE/tools/questions.sh $SYNOD >/dev/null && cat " ANSWERS, 0,
 		"A 20 ms, b 20 % [19.5, 22], c -4, d 0 % [0, 2], nodes [0, 1].");
 }
 
 /* Raft answers within 0.1 s on a fast network, but not on a slow one. */
 TEST(an_answer_holds_at_its_neighbours_or_says_where_it_ends)
 {
-	expect("mkdir -p docs/topics tools scenarios/questions && touch docs/topics/questions.md", 0, NULL);
+	expect("mkdir -p tools scenarios/questions && touch " ANSWERS, 0, NULL);
 	write_file("scenarios/questions/02-fast.yaml",
 		"# Neighbours:\n#   with five servers: --set validators=5\n#   on a slow network: --set 'network.latency=50 ms'\n"
 		"stop: {items: 2}\nvalidators: 3\nworkload: requests\nsweep: {protocol: [raft, none]}\n");
@@ -113,9 +122,8 @@ TEST(an_answer_holds_at_its_neighbours_or_says_where_it_ends)
 	expect("END='with five servers' RESULTS=kept sh $SOURCE/tools/questions.sh $SYNOD", 1,
 		"02, with five servers: the answer says that it ends here, but all its conclusions hold\n"
 		"02, on a slow network: it is false that Raft is fast (0.2");
-	expect(
-		"END='on a slow network' RESULTS=kept sh $SOURCE/tools/questions.sh $SYNOD >/dev/null && cat docs/topics/questions.md",
-		0, "Yes, but not on a slow network.");
+	expect("END='on a slow network' RESULTS=kept sh $SOURCE/tools/questions.sh $SYNOD >/dev/null && cat " ANSWERS, 0,
+		"Yes, but not on a slow network.");
 	expect(
 		"sed -i 's/Yes/Yes, also $(also \"$ALSO\")/' tools/answers.sh && export END='on a slow network' RESULTS=kept && "
 		"ALSO='with five servers' sh $SOURCE/tools/questions.sh $SYNOD",
@@ -127,7 +135,7 @@ TEST(an_answer_holds_at_its_neighbours_or_says_where_it_ends)
 /* The claim about `none` does not fit the last neighbour, whose sweep lacks it. */
 TEST(claims_are_conclusions)
 {
-	expect("mkdir -p docs/topics tools scenarios/questions && : > docs/topics/questions.md", 0, NULL);
+	expect("mkdir -p tools scenarios/questions && : > " ANSWERS, 0, NULL);
 	write_file("scenarios/questions/05-claimed.yaml",
 		"# Neighbours:\n#   on a slow network: --set 'network.latency=40 ms'\n"
 		"#   beside PBFT: --set 'sweep={protocol: [raft, pbft]}'\n"
@@ -145,7 +153,7 @@ TEST(claims_are_conclusions)
 /* Raft answers within 0.1 s with either change, but not with both. */
 TEST(neighbours_are_tried_in_pairs)
 {
-	expect("mkdir -p docs/topics tools scenarios/questions && : > docs/topics/questions.md", 0, NULL);
+	expect("mkdir -p tools scenarios/questions && : > " ANSWERS, 0, NULL);
 	write_file("scenarios/questions/04-pairs.yaml",
 		"# Neighbours, also in pairs:\n#   with slow links: --set 'network.latency=20 ms'\n"
 		"#   with slow execution: --set 'node.execute=40 ms'\n#   with very slow links: --set 'network={latency: 1 s}'\n"
@@ -162,7 +170,7 @@ TEST(neighbours_are_tried_in_pairs)
 /* The mean follows a liar to the limit of its lies. Other seeds run the same attack again. */
 TEST(an_answer_names_the_worst_attack_with_an_interval)
 {
-	expect("mkdir -p docs/topics tools scenarios/questions && : > docs/topics/questions.md", 0, NULL);
+	expect("mkdir -p tools scenarios/questions && : > " ANSWERS, 0, NULL);
 	write_file("scenarios/questions/03-liar.yaml",
 		"# Searches:\n#   one liar: --worst mae --liars 1 --lies +-4 --runs 20 --without adaptive\n"
 		"stop: {items: 2}\nvalidators: 4\nprotocol: none\nworkload: {kind: dimweight, quorum: n}\npredictor: oracle\n"
@@ -173,7 +181,7 @@ TEST(an_answer_names_the_worst_attack_with_an_interval)
 		"holds_03() {\n\tcheck_worst 'the error is small' 'one liar' mae \"< $LIMIT\"\n}\n");
 	expect(
 		"LIMIT=0.5 RESULTS=found sh $SOURCE/tools/questions.sh $SYNOD", 1, "03: it is false that the error is small");
-	expect("grep -E '^Under `[a-z-]+`.*, the error is (0.9|1)[.0-9]* kg' docs/topics/questions.md && "
+	expect("grep -E '^Under `[a-z-]+`.*, the error is (0.9|1)[.0-9]* kg' " ANSWERS " && "
 		   "grep -F ' kg [' found/questions.md && "
 		   "LIMIT=2 RESULTS=found sh $SOURCE/tools/questions.sh $SYNOD --seeds 1 && ls found/1/03-liar-*/03-liar.h5",
 		0, NULL);

@@ -30,7 +30,7 @@ installed = re.findall(r"install_data\(([^)]*)install_dir: manual[,)]", read("me
 installed = set(re.findall(r"'([^']+)'", " ".join(installed)))
 used = set()
 links = set()
-for page in pages:
+for page in pages + ["scenarios/questions/README.md"]:
 	text = re.sub(r"^```.*?^```", "", read(page), flags=re.MULTILINE | re.DOTALL)
 	for target in re.findall(r"\]\(([^)\s]+)\)", text):
 		if re.match(r"[a-z]+:", target):

@@ -15,6 +15,9 @@ cp /usr/share/javascript/lunr/lunr.min.js "$pages/static"
 # The source files to which pages link.
 grep -rhoE '\]\((\.\./)+[a-z]+/[^)#]*\.(c|h|lua|yaml)\)' docs | sed -E 's/^..(\.\.\/)+//; s/\)$//' | sort -u |
 	xargs cp --parents -t "$pages"
+# The full answers to the research questions become a subpage of their overview.
+cp --parents scenarios/questions/README.md "$pages"
+printf '\n~~~{toctree}\n:hidden:\n/scenarios/questions/README\n~~~\n' >>"$pages/docs/topics/questions.md"
 # The notebooks become pages, with their stored outputs.
 find "$pages/docs" -name '*.ipynb' | while read -r notebook; do
 	mv "$notebook" "${notebook%.ipynb}-notebook.ipynb"

@@ -7,7 +7,6 @@ sys.path.insert(0, os.path.dirname(__file__))
 project = "synod"
 release = os.environ["SYNOD_VERSION"]
 extensions = ["myst_parser", "sphinx.ext.autodoc", "sphinx.ext.napoleon", "sections"]
-exclude_patterns = ["scenarios"]
 myst_heading_anchors = 4
 default_role = "code"
 smartquotes = False  # options begin with two hyphens

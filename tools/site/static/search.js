@@ -21,6 +21,7 @@ const PAGE_WEIGHTS = [
 	[/^docs\/(guide\/|install)/, 1.1],
 	[/^docs\/(topics|reference|extending)\/README/, 0.5],
 	[/^docs\/(upgrading|reference\/combinations|topics\/(questions|notebooks)|validation\/systems)/, 0.75],
+	[/^scenarios\//, 0.75],
 	[/^(docs\/(reference|extending)\/|CONTRIBUTING)/, 0.85],
 ];
 
