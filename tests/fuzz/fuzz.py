@@ -1,7 +1,16 @@
 #!/usr/bin/env python3
 """Fuzzes synod's parsers, each in a temporary folder, and prints the covered share of their lines.
 
-The corpus and the findings stay beside the program, in a folder for each target. Earlier findings are tried first.
+It uses libFuzzer with the sanitizers. The target `conditions` includes claims, and `lines` is the output of
+external programs. The gate only checks that each target can read its seed inputs.
+
+Inputs are limited to 8 KiB, and sweeps to 64 points. An input fails if it causes a crash or a leak, or needs more
+than 20 s or 2 GiB. It also fails if it makes synod try to start a program, or to open a file outside the target's
+temporary folder. The bytes of zip and HDF5 files are not fuzzed, since third-party libraries parse them.
+
+The corpus stays beside the program, and failing inputs are saved in `build-fuzz/tests/fuzz/TARGET/findings/`. The
+command tries these files first, so `./dev fuzz TARGET 1` replays them. Fix each bug, and add its input to the
+parser's tests.
 """
 import argparse
 import gzip
@@ -116,7 +125,8 @@ def passes(program: Path, target: str, seconds: int, only_seeds: bool, folder: P
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(prog="./dev fuzz", description=__doc__)
+    parser = argparse.ArgumentParser(prog="./dev fuzz", description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program", type=Path, help=argparse.SUPPRESS)
     parser.add_argument("--seeds", action="store_true", help=argparse.SUPPRESS)
     parser.add_argument("target", nargs="?", choices=["all", *PARSERS], default="all")

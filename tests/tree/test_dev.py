@@ -23,6 +23,9 @@ def laws_for(*paths):
 
 assert 10 < len(dev("help").stdout.splitlines()) <= 24
 assert dev("nothing").returncode == dev("law", "nothing").returncode == dev("write", "pairs").returncode == 2
+files = dev("map", "SIM/ENGINE", "queue").stdout.split()
+assert files[0] == "sim/engine/" and "queue.c" in files and "disk.c" not in files
+assert dev("map", "ueue").stdout == ""
 seen = set()
 laws = (root / "tests/laws/laws.txt").read_text()
 sampled = set(re.findall(r"^([a-z]+) \|.* (?:quick|slow|long) \w+\.py", laws, re.M))
