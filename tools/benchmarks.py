@@ -3,6 +3,7 @@
 
 The table has the columns system, nodes, faulty, workers, offered_tx_s, tx_bytes, end_to_end_tx_s and
 end_to_end_latency_ms. Each system is a scenario in scenarios/networks/. The last `faulty` validators are down.
+To save time, requests are simulated in bundles of 40.
 
 The rows that differ only in their load are a curve. A row is light if its published latency is at most 1.5 times the
 lowest of its curve. With --fit, three keys are fitted to three light rows without faults: the first and the last one

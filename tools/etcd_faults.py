@@ -6,7 +6,24 @@ Usage: etcd_faults.py SYNOD [GLUE [TEXT]]
 With GLUE, the program built from examples/etcd/, the script measures etcd and stores its numbers in
 tests/protocols/etcd.csv; with TEXT, it measures only the cases whose names contain this text. Without GLUE, it reads
 the stored numbers. It fails if a mean latency differs by more than 15 % and by more than three standard errors, or if
-a time of recovery differs by more than a factor of 1.5."""
+a time of recovery differs by more than a factor of 1.5.
+
+The command takes about two minutes of CPU time, and prints the means of eight runs for each case. Both
+implementations forward requests to the leader, and use pre-vote, check-quorum, heartbeats every 100 ms and election
+timeouts of 1 to 2 s. Each validator has one client of the workload `kv`. The clients never retransmit, so the
+latencies cover only the requests that got a reply. In most cases, messages take 25 ms and 40 writes arrive per
+second.
+
+The glue draws the election timeouts itself, so the comparison does not cover etcd's coarser clock ticks.
+
+The two implementations differ in these cases:
+
+- Loss. synod retransmits an overdue message when a timer expires. This includes forwarded requests, which etcd
+  leaves unanswered if they are lost.
+- Lognormal delays (sigma 0.6) reorder messages. synod buffers an AppendEntries message that arrives too early,
+  whereas etcd rejects it.
+- A returning follower gets its missing entries from synod's leader directly after its first response. etcd's leader
+  first needs a rejected message to learn which entries are missing."""
 import csv
 import json
 import math

@@ -6,6 +6,31 @@
 # BFT-SMaRt runs one consensus instance at a time. The default `window` does the same unless batches are full, so set
 # `protocol.window=1` to come closer in the cases with full batches. The measurements count the replies between `warmup` and
 # `stop.time`. In the lists below, each line holds the values for the same line of `case`.
+#
+# BFT-SMaRt ran with its shipped settings, apart from the timeout, the batch size and `numrepliers: 0`. The case with batches of
+# 5 requests needed its setting `fairbatch`. Without this setting, BFT-SMaRt starved some clients, changed its leader six times,
+# and served 4.2 requests per second.
+#
+# In the measurements of all four servers, a pause was the signal SIGSTOP, and a crash was SIGKILL.
+#
+# Throughput and mean latency are computed from the table `transactions`. The KPIs `steady_throughput_per_s` and
+# `latency_mean_s` select their requests slightly differently and can deviate by a few percent. The gap is the longest time
+# without a reply after the first 4 s, so it shows an outage. If the leader fails, throughput and latency are measured only
+# after the recovery. If the proxy's timers were more than 10 ms late on average, the machine was too busy.
+#
+# Here and in etcd-proxy.yaml, the measured value is that of the run with the most punctual timers, and the remark `busy
+# machine` in real-servers.csv flags a run with late timers. In these two scenarios together, we left out five runs in which
+# BFT-SMaRt's client hung, two on an extremely busy machine, and a pilot with delays of 50 ms (302 ms against a predicted 250
+# ms).
+#
+# With one client and empty requests, the real servers exchanged 6.7 kB per request including TLS, against 3.2 kB in synod. With
+# 100 clients, whose requests share a batch, they exchanged 227 B per request, against 185 B in synod. With ten clients and
+# requests of 4 KiB, the two differ by 3 %.
+#
+# With one client, synod predicts the gap after the leader's crash within 5 %. On narrow links with 60 clients, its throughput
+# is 6 % too high with `window: 1`, and 20 % with the default window. Under light load on these links, its latency is 6 % too
+# low. Under overload with a timeout of 800 s, which never expires, BFT-SMaRt kept serving, but reached only 59 % of the
+# predicted throughput.
 title: PBFT in the cases in which BFT-SMaRt was measured
 x-requests: &requests {kind: requests, client_timeout: 8 s}
 protocol: pbft

@@ -11,6 +11,14 @@
 # wakes up, for at most peer_gossip_sleep_duration, and then for flush_throttle_timeout. The latencies add both timers to the
 # link's delay of 200 or 50 ms. The timers were 10 and 2 ms, except in the last three cases, which have the shipped 100 ms each.
 # The gossip was added to this scenario after the measurements.
+#
+# CometBFT ran an empty application without empty blocks, and with its database in memory. The real clients sent their next
+# request immediately after a reply, except in the case with the remark `pausing` in real-servers.csv, which synod simulates
+# without the pauses. In the recorded predictions, all clients paused after each reply. libhotstuff.yaml says which runs were
+# used, and bft-smart.yaml how throughput, latency and the gap are computed.
+#
+# The gossip timers matter most on fast links: with delays of 50 ms, the recorded prediction of the latency was 53 % too low,
+# and this scenario is 3 % too low.
 title: Tendermint in the cases in which CometBFT was measured
 x-requests: &requests {kind: requests, size: 250 B, reply_quorum: 1, client_timeout: off}
 x-short: &short {kind: uniform, min: 202 ms, max: 212 ms}

@@ -5,6 +5,11 @@
 #
 # The clients are next to one member and never retransmit, and validator 0 leads. The measurements count the replies between
 # `warmup` and `stop.time`. In the lists below, each line holds the values for the same line of `case`.
+#
+# etcd-proxy.yaml says how etcd was configured and measured, and libhotstuff.yaml which runs were used.
+#
+# In the case `inbound overload`, the clients' requests alone saturated the leader's inbound link, and the recorded prediction
+# of the throughput was 16 % too high.
 title: Raft in the cases in which an overloaded etcd was measured
 x-requests: &requests {kind: requests, client_timeout: off}
 protocol: {kind: raft, forward: on, batch: 400, heartbeat: 100 ms, election_timeout: [1 s, 2 s]}

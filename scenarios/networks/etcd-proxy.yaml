@@ -5,6 +5,18 @@
 #
 # The clients are next to one member, and validator 0 leads. The measurements count the replies between `warmup` and
 # `stop.time`. In the lists below, each line holds the values for the same line of `case`.
+#
+# etcd ran with pre-vote and without fsync. bft-smart.yaml says which runs were used, and how throughput and latency are
+# computed. After 7 or 9 s, etcd reports a write as failed, even if it later commits that write. We therefore measure its
+# throughput by its commits, and omit the latency of cases in which writes have failed.
+#
+# At a load of twice its capacity, etcd committed 29.5 requests per second for 41 s, and then dropped messages because its send
+# buffer was full. After a pause, the real follower did not need to catch up, because its entries had been buffered on the way.
+# The real latency can vary widely: two further runs of the case `follower restarts at 20 Mbit/s`, on a busier machine, measured
+# 530 and 5,061 ms.
+#
+# Under overload, etcd's clients get fewer replies than its commits suggest, because their writes time out, whereas synod's
+# clients wait for ever. At 20 Mbit/s, a restarted follower caught up in both etcd and synod.
 title: Raft in the cases in which etcd was measured
 x-requests: &requests {kind: requests}
 validators: 3

@@ -16,6 +16,12 @@
 #
 # The program pushes back when 1,000 batches await their quorum (CHANNEL_CAPACITY in mempool/src/mempool.rs). This is too late to
 # keep the scenario from collapsing under overload (docs/topics/overload.md).
+#
+# With crashed validators, HotStuff and Jolteon lose the requests in abandoned blocks (`pending: set`), and the real HotStuff
+# loses more of them than synod does. The latency then also depends on the order of the leaders, which the published logs omit.
+#
+# With ten validators, a simulated commit takes 0.46 s and a real one 0.85 s, so a total latency that looks right can hide
+# errors that cancel each other.
 title: Jolteon on five cloud regions
 stop: {time: 20 s}
 warmup: 10 s # until the backlog from TCP's slow start has gone

@@ -5,6 +5,22 @@
 #
 # libhotstuff keeps its leader until a timeout expires, and its clients never retransmit. The measurements count the replies
 # between `warmup` and `stop.time`. In the lists below, each line holds the values for the same line of `case`.
+#
+# libhotstuff ran its example server with TLS, its round-robin pacemaker and a timeout of 11 s. bft-smart.yaml says how
+# throughput, latency and the gap are computed.
+#
+# Here, in cometbft.yaml and in etcd-overload.yaml, the measured value is the mean of the valid runs. In these three scenarios
+# together, we left out 41 runs with late timers, seven invalid ones, and four pilots without predictions. A recorded prediction
+# is the mean of five replications if the case has Poisson arrivals, and comes from a single run otherwise. The column `synod`
+# of real-servers.csv uses the replications of the scenario, so the two columns can also differ by chance.
+#
+# After the leader's crash, libhotstuff answered 30 requests, and then had a second outage and a second change of leader. This
+# raised its latency after the recovery, whose recorded prediction was 44 % too low. After the crash of two leaders,
+# libhotstuff recovered sooner than predicted.
+#
+# With four clients or Poisson arrivals, synod's latency is 20 to 33 % too low. A single client even has to wait for
+# a change of leader, which makes the real latency seven times as high as predicted. On narrow links, the recorded predictions
+# of the throughput were 34 and 44 % too low.
 title: Chained HotStuff in the cases in which libhotstuff was measured
 x-requests: &requests {kind: requests, size: 0 B, client_timeout: off}
 protocol: {kind: chained-hotstuff, leader: stable, view_timeout: 11 s, timeout_growth: 1.2}

@@ -14,6 +14,11 @@
 # The published consensus latency begins at a primary's header, and first_commit_consensus_s only at the leader's proposal.
 # Machines, regions and clients are those of networks/hotstuff.yaml. `window` and `receive_per_mb` are fitted to three published
 # rows (docs/validation/deployed.md).
+#
+# The clients' `latency`, which represents delays inside the program, is fitted to the same three rows. We fitted the parameters
+# of this scenario, of Tusk, HotStuff and Jolteon with a simpler model: its mempool workers did not verify requests, and many
+# requests were simulated as one large request. That model needs less simulated CPU time, so fitting the parameters again could
+# reduce the errors.
 title: Narwhal-HotStuff on five cloud regions
 stop: {time: 16 s}
 warmup: 4 s

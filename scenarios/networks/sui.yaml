@@ -6,6 +6,11 @@
 # The program has two leaders in each round, waits for them for 1 s, and makes blocks of up to 4 MiB. Each validator measures its own
 # requests, and signs no answers for those of others (`replies`). The validators are in us-east-1, us-east-2,
 # eu-central-1, eu-west-2, eu-west-3 and ap-northeast-1 of AWS; the scenario has the nearest regions of Azure.
+#
+# Sui's capacity is not reproduced. Each simulated validator verifies every request, whereas Mysticeti's benchmark verifies no
+# transactions. For ten validators, synod predicts a steady throughput of about 230,000 requests per second with verification,
+# and 590,000 without it (`node.verify: 0 s`), in runs of 10 s with bundles of 40. Neither setting matches the 300,000 that
+# Sui's documentation reports.
 title: Mysticeti under the loads of Sui's benchmarks
 replications: 1
 stop: {time: 10 s}

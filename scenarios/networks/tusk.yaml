@@ -13,6 +13,9 @@
 # a header that the next round leaves out. Machines, regions and clients are those of networks/hotstuff.yaml. `window` and
 # `receive_per_mb` are fitted to three published rows (docs/validation/deployed.md). Votes wait for batches, so the window of
 # the longest connection limits the rounds.
+#
+# Nagle's algorithm makes the simulated rounds almost twice as long, and real TCP shows the same effect. However, we did not run
+# Tusk itself. We only inferred from the published numbers that this algorithm slowed it down, and how large its TCP window was.
 title: Narwhal with Tusk on five cloud regions
 replications: 3
 stop: {time: 60 s}

@@ -5,6 +5,9 @@
 # and noisy and the 200 rounds are those of its script sim/experiment_pow_vs_ml.py. The other numbers are synod's.
 # docs/validation/systems.md has the credit.
 #
+# DecenTrack's trained model is not simulated. DecenTrack's code also pays 100 units for each block, whereas synod pays for each
+# check from the website's deposit.
+#
 #   synod run systems/decentrack --kpi false_reject_rate,reward_gini
 title: DecenTrack, uptime checks with scored ticks
 seed: 1

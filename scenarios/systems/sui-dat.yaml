@@ -4,6 +4,9 @@
 # keeps the gradients. The session pauses for five seconds. Sui-DAT publishes no numbers, so all of these are our choice.
 # docs/validation/systems.md has the credit.
 #
+# The formula that updates the reputations is our choice too. Walrus's erasure codes and the upload of data sets are not
+# simulated.
+#
 #   synod run systems/sui-dat --kpi accuracy,bytes_stored
 title: Sui-DAT, joint training with reputations and a blob store
 seed: 1

@@ -4,6 +4,9 @@
 # VeriFrame's setting if its interval is in seconds. Tendermint stands in for StarkNet, and the outage is our addition.
 # docs/validation/systems.md has the credit.
 #
+# The observer reads the events as VeriFrame's indexer does. The scenario does not simulate StarkNet's sequencer and proofs, the
+# transfer of files through IPFS, or updates that are pushed to clients.
+#
 #   synod run systems/veriframe --kpi observer_lag_mean_s,observer_backlog_max
 title: VeriFrame, a job market with an indexer
 seed: 1
