@@ -11,6 +11,8 @@ test('guides/auction', find_program('guide.py'), args: where + files('auction.md
   depends: synod)
 test('guides/gossip', find_program('guide.py'), args: where + files('gossip.md'), suite: 'guides', timeout: 300,
   depends: synod)
+test('guides/longer_examples', find_program('guide.py'), suite: 'guides', timeout: 300, depends: synod,
+  args: where + files('../../examples/new-message.md', '../../examples/new-table.md'))
 test('guides/benchmarks', find_program('test_benchmarks.py'), args: [meson.project_source_root(), synod], suite: 'guides',
   timeout: 120)
 test('guides/real_systems', find_program('test_real_systems.py'), args: [meson.project_source_root(), synod],
@@ -24,3 +26,8 @@ test('guides/schema', find_program('test_schema.py'), args: [meson.project_sourc
 test('guides/interface', find_program('test_interface.py'), args: meson.project_source_root(), suite: 'guides')
 test('guides/reference', find_program('sh'), args: [files('../../tools/reference.sh'), synod, '--check'], suite: 'guides',
   depends: synod)
+# The guides compile these modules themselves. The linter takes their flags from here.
+example_includes = [module_includes, include_directories('../../workloads', '../../workloads/items', '../../workloads/apps/common')]
+foreach name : ['counter', 'majority', 'thermometers']
+  shared_module(name, '../../examples' / name / name + '.c', include_directories: example_includes, build_by_default: false)
+endforeach

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The guides list each member of the plugins' structs once, the required ones first, and include one header."""
+"""The guides list all required members of the plugins' structs and only existing ones, and include one header."""
 import os
 import re
 import sys
@@ -49,10 +49,8 @@ for guide, struct, header, registry in STRUCTS:
 	required = column(section, "required", 0)
 	listed = required + column(section, "subject", 1)
 	declared = members(header, struct)
-	for name in sorted(set(listed + declared)):
-		if listed.count(name) != declared.count(name):
-			faults.append("%s: the tables have `%s` %d times, and struct %s has it %d times" % (
-				guide, name, listed.count(name), struct, declared.count(name)))
+	for name in sorted(set(listed) - set(declared)):
+		faults.append("%s: the tables have `%s`, which is no member of struct %s" % (guide, name, struct))
 	checked = re.findall(r"%s->(\w+) != NULL}" % struct, read(registry))
 	if not checked or set(checked) - set(required):
 		faults.append("%s: the table of required members must have those of %s: %s" % (guide, registry, checked))

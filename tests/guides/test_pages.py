@@ -41,7 +41,7 @@ for page in pages + ["scenarios/questions/README.md"]:
 		links.add((page, path))
 		if not os.path.exists(path):
 			faults.append("%s: the link to %s leads nowhere" % (page, target))
-		elif not path.startswith("docs/") and path not in installed:
+		elif not path.startswith(("docs/", "examples/")) and path not in installed:
 			faults.append("%s: the link to %s is broken in the installed manual: add it to meson.build" % (page, target))
 		elif anchor and path.endswith(".md") and anchor not in anchors(read(path)):
 			faults.append("%s: %s has no heading #%s" % (page, path, anchor))
