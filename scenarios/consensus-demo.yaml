@@ -7,6 +7,10 @@
 # proposals, and the other attackers vote for both.
 #
 # The scenario `consensus` has two more attacks, up to five attackers, and all aggregators and scorers in each case.
+#
+# The scorer remembers each sender's earlier predictions. Without consensus, validators process the parcels in different orders.
+# Their scorers then have different histories, and may reject different predictions. As a result, decisions can differ by a gram
+# even if nobody attacks.
 title: What does consensus buy?
 seed: 1
 compress: on

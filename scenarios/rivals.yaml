@@ -4,6 +4,10 @@
 # differ between protocols and can reverse a ranking, so this scenario states the timeouts, the waits for a silent leader,
 # the replies and the sizes. It limits the blocks of a round to the same 200 requests, for one proposer or ten.
 #
+# All leader timeouts are 500 ms. In a DAG, this timer starts when a quorum of the round's blocks has arrived. In Simplex, it
+# starts when the view begins. The clients of the crashed validator time out during the warm-up, which is not measured. All
+# protocols have the default `signatures: list`.
+#
 #     synod run rivals.yaml -o rivals.h5
 #     synod plot rivals.h5 -o rivals.pdf
 title: Your protocol beside its rivals

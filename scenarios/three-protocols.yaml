@@ -5,6 +5,11 @@
 #
 # The claims at the end are hypotheses that synod tests against the runs. `divergence` is the fraction of parcels that
 # two honest validators decided differently, and `mae` is the mean absolute error of the decisions in kg.
+#
+# Agreement can reduce accuracy. With `--set scorer=none --kpi mae`, three attackers send false predictions to four of the seven
+# honest validators. The error is 0.44 kg under PBFT, but only 0.24 kg under `none` or Raft, where the other three validators
+# remain accurate. Under PBFT, only the proposal with the false predictions gets the necessary seven votes, so all validators
+# use it.
 title: Three protocols under equivocation
 validators: 10
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}

@@ -17,7 +17,8 @@ static void mark_victims(const struct scenario *scenario, const struct plugin_va
 	if (victims == NULL || victims->n >= n) {
 		return;
 	}
-	/* The attackers must not depend on the protocol, and validator 0 leads first in most protocols. */
+	/* The attackers must not depend on the protocol, and validator 0 leads first in most protocols. A fault of the leader
+	 * can still hit an attacker, if the leader has changed before the fault begins. */
 	is_victim[0] |= victims->leader;
 	for (size_t i = 0; i < victims->n && victims->nodes[i] < n; i++) {
 		is_victim[victims->nodes[i]] = true;
