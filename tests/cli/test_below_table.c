@@ -1,4 +1,5 @@
 /* The notes and caveats below the default table are few, but they keep what prevents a wrong conclusion. */
+#include "printed_notes.h"
 #include "program.h"
 
 ALL_TESTS_WITH(make_folder, remove_folder);
@@ -29,8 +30,9 @@ TEST(rounds_without_a_step_are_not_called_a_divergence)
 {
 	write_file("t.yaml",
 		"validators: 1\nprotocol: central\naggregator: mean\nworkload: {kind: fltrain, server: plain, rounds: 40, population: 20, cohort: 2, answers: {dropout: 0.5}}\n");
-	expect("$SYNOD run t.yaml --kpi accuracy >said 2>&1; grep -c diverged said", 1, "0\n");
-	expect("cat said", 0, "some rounds made no step");
+	expect("$SYNOD run t.yaml --kpi accuracy -o t.h5 --force 2>&1", 0, "some rounds made no step");
+	expect_not_noted("$SYNOD show t.h5 --summary", "diverged");
+	expect("$SYNOD show t.h5 --json", 0, "\"training_diverged\": 0,");
 }
 
 /* In one round, no answer passes from one leaf of a star to another. */
@@ -40,9 +42,8 @@ TEST(votes_without_a_value_are_not_called_a_training)
 	write_file("t.yaml",
 		"protocol: {kind: exchange, rounds: 1}\nnetwork: {topology: star}\naggregator: majority\n"
 		"workload: {kind: readings, data: t.csv}\n");
-	expect(
-		"COLUMNS=999 $SYNOD run t.yaml --kpi accuracy 2>&1 | grep '^accuracy:' >said; grep -c training said", 1, "0\n");
-	expect("cat said", 0, "items got no value");
+	expect("COLUMNS=999 $SYNOD run t.yaml --kpi accuracy", 0,
+		"\naccuracy: The value includes runs in which some items got no value or some rounds made no step.\n");
 }
 
 /* The leader sends each request to three followers, so its link carries a little under 1,000 requests per second. */
@@ -70,7 +71,7 @@ TEST(the_reach_of_an_adaptive_attack_limits_the_mean_but_not_the_median)
 	write_file("t.yaml",
 		"validators: 7\nprotocol: none\nworkload: dimweight\nstop: {items: 20}\nattacks: [{kind: adaptive, count: 2}]\n");
 	expect("$SYNOD run t.yaml --set aggregator=mean", 0, "raise `reach`");
-	expect("$SYNOD run t.yaml --set aggregator=median | grep '`reach`'", 1, NULL);
+	expect_not_noted("$SYNOD run t.yaml --set aggregator=median", "at-reach");
 }
 
 TEST(runs_in_which_an_attack_never_acted_are_counted)
@@ -80,8 +81,9 @@ TEST(runs_in_which_an_attack_never_acted_are_counted)
 		"attacks: [{kind: equivocate, count: 1}]\n");
 	expect(
 		"COLUMNS=999 $SYNOD run t.yaml -o t.h5 --force >said 2>&1; n=$($SYNOD show t.h5 --csv | grep -c ,completed,); "
-		"grep \"had no effect in $n of 12 runs\" said && ! grep 'caused no violation' said",
+		"grep \"had no effect in $n of 12 runs\" said",
 		0, NULL);
+	expect_not_noted("$SYNOD show t.h5 --summary", "too-many-attackers");
 }
 
 TEST(a_note_on_several_bottlenecks_does_not_claim_one_validator_for_all)
@@ -96,7 +98,8 @@ TEST(a_note_on_several_bottlenecks_does_not_claim_one_validator_for_all)
 TEST(a_timer_that_repeats_in_vain_is_not_blamed)
 {
 	write_file("t.yaml", OPEN_LOAD "stop: {items: 60}\nattacks: [{kind: slow-primary, nodes: [0], delay: 400 ms}]\n");
-	expect("$SYNOD run t.yaml --set 'sweep.protocol=[pbft, qbft, jolteon]' | grep 'the default'", 1, NULL);
+	expect_not_noted(
+		"$SYNOD run t.yaml --set 'sweep.protocol=[pbft, qbft, jolteon]'", "default-wait", "default-suspected");
 }
 
 TEST(several_waits_share_one_note)
@@ -130,7 +133,7 @@ TEST(the_note_on_congestion_names_a_short_client_timeout)
 		"workload: {kind: requests, size: 1 KiB, clients: 10, arrivals: 300 /s, client_timeout: 40 ms}\n");
 	expect("$SYNOD run t.yaml | grep congestion", 0, "`workload.client_timeout`");
 	/* Without retransmissions, the leader serves 74 of the 78 requests per second that its link can carry. */
-	expect("$SYNOD run t.yaml --set workload.client_timeout=off | grep congestion", 1, NULL);
+	expect_not_noted("$SYNOD run t.yaml --set workload.client_timeout=off", "congestion");
 }
 
 TEST(retraining_against_a_drifting_formula_gets_a_warning)
@@ -138,9 +141,10 @@ TEST(retraining_against_a_drifting_formula_gets_a_warning)
 	write_file("t.yaml",
 		"validators: 4\nprotocol: raft\nworkload: dimweight\npredictor: {kind: ridge, drift: linear, retrain_at: [2 s]}\n");
 	expect("$SYNOD check t.yaml", 0, "Set `workload.volumetric: off`");
-	expect("$SYNOD check t.yaml --set workload.volumetric=off 2>&1 | grep formula", 1, NULL);
-	expect("$SYNOD check t.yaml --set predictor.drift.feature=ln_density 2>&1 | grep formula", 1, NULL);
-	expect("$SYNOD check t.yaml --set 'predictor={kind: ridge, drift: linear}' 2>&1 | grep formula", 1, NULL);
+	expect("$SYNOD check t.yaml --set workload.volumetric=off 2>&1 | grep 'volumetric: off`'", 1, NULL);
+	expect("$SYNOD check t.yaml --set predictor.drift.feature=ln_density 2>&1 | grep 'volumetric: off`'", 1, NULL);
+	expect(
+		"$SYNOD check t.yaml --set 'predictor={kind: ridge, drift: linear}' 2>&1 | grep 'volumetric: off`'", 1, NULL);
 }
 
 TEST(offers_and_traits_follow_the_parameters)

@@ -1,5 +1,5 @@
 /* The program as its users meet it: commands, options, errors, exit statuses. */
-#include "program.h"
+#include "printed_notes.h"
 
 static const char small[] = "validators: 4\n"
 							"protocol: pbft\n"
@@ -443,9 +443,9 @@ TEST(says_what_came_too_late)
 	expect("$SYNOD run small.yaml -q --set 'attacks=[{kind: equivocate, nodes: [1], from: 900 s}]'", 0,
 		"exempts them from the invariants");
 	/* What ends the run has taken effect. */
-	expect("$SYNOD run small.yaml -q --set protocol=raft --set "
-		   "'faults=[{kind: crash, nodes: [1, 2], from: 100 ms}]' | grep -c 'never took effect'",
-		1, "0");
+	expect_not_noted(
+		"$SYNOD run small.yaml -q --set protocol=raft --set 'faults=[{kind: crash, nodes: [1, 2], from: 100 ms}]'",
+		"late-part");
 }
 
 TEST(says_what_does_nothing)

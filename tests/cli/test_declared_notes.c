@@ -1,4 +1,5 @@
 /* The declarations of notes, and how a sweep gathers, drops and stores its notes. */
+#include "printed_notes.h"
 #include "program.h"
 
 TEST(each_declared_kpi_exists)
@@ -29,8 +30,8 @@ TEST(variants_take_one_place_and_priority_decides_what_is_dropped)
 	expect("$SYNOD show many.h5 --summary --long | grep 'although the attackers' | grep -c 'cause: .* Also, .*cause: '",
 		0, "1\n");
 	expect("grep -c 'measured only at validator.*with varying details' said", 0, "1\n");
-	expect("grep -c 'committee rejected nothing' said", 1, "0\n");
-	expect("$SYNOD show many.h5 --summary --long | grep -c 'committee rejected nothing'", 0, "1\n");
+	expect_not_noted("$SYNOD show many.h5 --summary", "kept-all");
+	expect_noted("$SYNOD show many.h5 --summary --long", "kept-all");
 	expect("$SYNOD show many.h5 --summary | grep -c 'notes of lower priority'", 0, "1\n");
 	expect("$SYNOD show many.h5 --csv | grep -ci crash", 1, "0\n");
 	write_file("codes.py",

@@ -1,4 +1,5 @@
 /* Limits, timers and automatic values that the user has not written must not decide a result. */
+#include "printed_notes.h"
 #include "program.h"
 
 #include <math.h>
@@ -131,9 +132,9 @@ TEST(a_deadline_that_cuts_off_sealed_reports_is_named)
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nstop: {items: 100}\nworkload: {kind: dimweight, arrivals: 10 /s, reports: sealed}\n"
 		"network: {loss: 0.3}\nattacks: [{kind: targeted, count: 2}]\n");
-	expect_note("", "`workload.deadline` passed", true);
-	expect_note("--set workload.deadline=60s", "`workload.deadline` passed", false);
-	expect_note("--set network.loss=0", "`workload.deadline` passed", false);
+	expect_noted("$SYNOD run s.yaml", "late-sealed-reports");
+	expect_not_noted("$SYNOD run s.yaml --set workload.deadline=60s", "late-sealed-reports");
+	expect_not_noted("$SYNOD run s.yaml --set network.loss=0", "late-sealed-reports");
 }
 
 TEST(a_default_deadline_that_discards_honest_reports_is_named)
@@ -149,11 +150,11 @@ TEST(a_default_deadline_that_discards_honest_reports_is_named)
 
 TEST(default_timers_that_discard_honest_gradients_are_named)
 {
-	static const char patience[] = "default `workload.patience`", staleness[] = "default `workload.staleness`";
+	static const char patience[] = "default `workload.patience`";
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 60, compute: 1 s}\n"
 		"faults: [{kind: partition, groups: [[6]], from: 2 s, until: 45 s}]\n");
-	expect_note("", staleness, false); /* it discards one gradient in 400 */
+	expect_note("", "workload.staleness", false); /* it discards one gradient in 400 */
 	expect_note("--set workload.quorum=5", patience, false);
 	expect_note("--set workload.quorum=n", patience, true);
 	expect_note("--set workload.quorum=n --set workload.patience=30", patience, false);
@@ -170,20 +171,19 @@ TEST(a_short_lookahead_is_named)
 		"validators: 7\nprotocol: none\nreplications: 24\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 1}}\n"
 		"workload: {kind: fltrain, data: synthetic, rows: 50, features: 4, minibatch: 1, rounds: 60, quorum: 5}\n");
 	expect("$SYNOD run s.yaml --force >out; grep 'is stalled' out && cat out", 0, note);
-	expect("$SYNOD run s.yaml --force --strict --set workload.lookahead=60 >out && ! grep '`workload.lookahead`' out",
-		0, NULL);
+	expect_not_noted("$SYNOD run s.yaml --force --strict --set workload.lookahead=60", "short-lookahead");
 	expect("$SYNOD why s.yaml --run 23 >out; grep '^run 23 of 24' out && cat out", 0, note);
 	/* A crash loses the messages, whatever the lookahead is. */
-	expect_note(
-		"--set network.latency=20ms --set 'faults=[{kind: crash, nodes: [3], from: 0.2 s, until: 1 s}]'", note, false);
+	expect_not_noted("$SYNOD run s.yaml --set network.latency=20ms "
+					 "--set 'faults=[{kind: crash, nodes: [3], from: 0.2 s, until: 1 s}]'",
+		"short-lookahead");
 }
 
 TEST(cancelled_jobs_are_not_blamed_on_patience)
 {
-	static const char note[] = "default `workload.patience`";
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: {kind: jobs, workers: 2, work: 20 s, due: 999}\nstop: {items: 20}\n");
-	expect_note("", note, false);
+	expect_note("", "workload.patience", false);
 }
 
 TEST(slow_workloads_complete_at_the_default_time)
@@ -276,7 +276,7 @@ TEST(a_missed_rare_class_is_shown)
 	expect_note("--set workload.rounds=20", " macro-F1 % ", true);
 	expect_note("--set workload.rounds=20", "the largest has 540 of the 600 samples, and the smallest 60", true);
 	expect(NEW_TRAINING("y = x > .9") " && sed -i '/attacks/d; /^replications/d; /^panels/d' s.yaml", 0, "unbalanced");
-	expect_note("", "unbalanced", false);
+	expect_not_noted("$SYNOD run s.yaml", "unbalanced-classes");
 }
 
 TEST(only_the_labels_that_occur_are_classes)
@@ -320,8 +320,9 @@ TEST(a_plain_server_shows_its_models_and_names_ignored_keys)
 	expect_note("", " 0.078 ", true); /* MB: 3 rounds, 5 clients, 2 transfers, 650 weights, 4 bytes */
 	expect_note("", "bytes/item", false);
 	expect_note("--set network.loss=0.2", "workload.answers.dropout", true);
-	expect_note("--set network.bandwidth=1Mbit/s", "workload.store.bandwidth", true);
-	expect_note("--set network.bandwidth=1Mbit/s --set workload.store.bandwidth=1Mbit/s", "does not limit", false);
+	expect_note("--set network.bandwidth=1Mbit/s", "`workload.store.bandwidth`", true);
+	expect_note(
+		"--set network.bandwidth=1Mbit/s --set workload.store.bandwidth=1Mbit/s", "`workload.store.bandwidth`", false);
 }
 
 TEST(faulty_follows_the_attackers)
@@ -360,7 +361,7 @@ TEST(a_generated_regression_learns_from_words_at_any_level)
 		0, "`rare` is no feature");
 	expect("cat s.yaml", 0, "compress: on");
 	expect_mean("loss", "", 0, .01); /* a constant has 1,000 */
-	expect_note("", "than always predicting", false);
+	expect_not_noted("$SYNOD run s.yaml", "below-constant");
 	expect_note("--set workload.intercept=zero --set workload.rounds=3", "than always predicting", true);
 	write_file("e.csv", "price,kind,x\n7010,old,0.5\n7070,new,-1\n");
 	expect_mean("loss", "--set workload.test_data=e.csv", 0, .01);

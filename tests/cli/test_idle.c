@@ -1,4 +1,5 @@
 /* A part that changes nothing in any run of a point gets a note, and no other part does. */
+#include "printed_notes.h"
 #include "program.h"
 
 ALL_TESTS_WITH(make_folder, remove_folder);
@@ -12,16 +13,15 @@ ALL_TESTS_WITH(make_folder, remove_folder);
 static void notes(const char *keys, const char *wanted)
 {
 	char text[1000];
-	snprintf(text, sizeof(text), "validators: 4\nstop: {items: 12}\n%s%s%s\n",
+	snprintf(text, sizeof(text), "validators: 4\n%s%s%s%s\n", strstr(keys, ".csv") == NULL ? "stop: {items: 12}\n" : "",
 		strstr(keys, "protocol:") == NULL ? "protocol: pbft\n" : "",
 		strstr(keys, "workload:") == NULL ? "workload: dimweight\npredictor: oracle\n" : "", keys);
 	write_file("s.yaml", text);
 	if (wanted != NULL) {
 		expect(RUN, 0, wanted);
 	} else {
-		expect(RUN
-			">out 2>&1 && ! grep 'had no effect\\|never took\\|could not reject\\|learned nothing\\|removed nothing' out || cat s.yaml out /none",
-			0, NULL);
+		expect_not_noted(RUN, "idle-part", "late-part", "late-round", "unheard-attack", "attack-after-arrivals",
+			"overwritten-attack", "slow-attackers", "too-few-to-reject", "no-truth", "no-faulty");
 	}
 }
 
@@ -201,7 +201,7 @@ static void only_first_is_noted(const char *format, const char *noted, const cha
 	expect("$SYNOD check s.yaml -q", 0, wanted);
 	snprintf(text, sizeof(text), "protocol: raft\n%.*s%s%s\n", (int)(gap - format), format, plain, gap + 1);
 	write_file("s.yaml", text);
-	expect("$SYNOD check s.yaml -q >out 2>&1 && ! grep 'in training\\|removes nothing\\|no attack with' out", 0, NULL);
+	expect("$SYNOD check s.yaml -q >out 2>&1 && ! grep 'in training\\|removes nothing' out", 0, NULL);
 }
 
 TEST(parts_that_mislead_in_training)

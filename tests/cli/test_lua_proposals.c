@@ -1,4 +1,5 @@
 /* Proposals of scripts without an instance, who answers them, and the notes on wrong ones. Messages take 10 ms. */
+#include "printed_notes.h"
 #include "program.h"
 
 #define RUN "$SYNOD run joins.yaml "
@@ -43,18 +44,18 @@ TEST(lists_are_matched_by_transaction)
 {
 	expect(KPIS(""), 0, "8 messages, 47.50 ms, 60.00 ms");
 	expect(KPIS("--set replies=all"), 0, "20 messages, 47.50 ms");
-	expect(RUN "--set 'workload={kind: kv, clients: 4}' --set stop.items=80 | grep -cw 'propose\\|unsafe\\|stalled'", 1,
-		"0\n");
+	expect(RUN "--set 'workload={kind: kv, clients: 4}' --set stop.items=80 --strict -o kv.h5", 0, NULL);
+	expect_not_noted("$SYNOD show kv.h5 --summary", "no-proposals", "wrong-proposals");
 }
 
 TEST(missing_and_wrong_proposals_get_notes)
 {
 	expect(RUN "--set protocol.reports=none", 0,
 		"has not called `propose`, so synod does not know which validator proposed");
-	expect(RUN "--set protocol.reports=none --set replies=all | grep -cw propose", 1, "0\n");
+	expect_not_noted(RUN "--set protocol.reports=none --set replies=all", "no-proposals", "wrong-proposals");
 	expect(RUN "--set protocol.reports=guess --set 'stop={time: 1 s}'", 0,
 		"different transactions were then committed in that instance");
-	expect(RUN "--set protocol.reports=order --set 'stop={time: 1 s}' | grep -cw propose", 1, "0\n");
+	expect_not_noted(RUN "--set protocol.reports=order --set 'stop={time: 1 s}'", "no-proposals", "wrong-proposals");
 }
 
 TEST(only_the_proposer_answers_if_a_script_tolerates_only_crashes)

@@ -1,4 +1,5 @@
 /* The commands and their outputs for scenarios with `membership`. */
+#include "printed_notes.h"
 #include "program.h"
 
 ALL_TESTS_WITH(make_folder, remove_folder);
@@ -59,8 +60,11 @@ TEST(the_f_of_all_validators_is_no_bound)
 	write_file("few.yaml",
 		"validators: 7\nworkload: requests\nprotocol: pbft\nstop: {items: 3}\nmembership: {kind: steps, members: [0, 1, 2, 3]}\n"
 		"attacks: [{kind: silent, nodes: [4]}]\nsweep: {attacks.0.nodes: [[4], [4, 5], [4, 5, 6]]}\n");
-	expect("$SYNOD run few.yaml -o few.h5 && ! $SYNOD show few.h5 --notes --json | grep too-many-attackers", 0, NULL);
+	expect_not_noted("$SYNOD run few.yaml -o few.h5", "too-many-attackers");
 	expect("$SYNOD plot few.h5 --kind severity --kpi latency_mean_s -o few.svg && ! grep 'f = ' few.gp", 0, NULL);
+	expect(
+		"$SYNOD run few.yaml --set membership=none -o all.h5 && $SYNOD plot all.h5 --kind severity --kpi latency_mean_s -o all.svg && cat all.gp",
+		0, "f = 2");
 	expect("$SYNOD stats few.h5 --kpi messages_per_instance --theory", 0, "`membership` changes n and f");
 	expect("$SYNOD check few.yaml --set 'membership.members=[0, 1, 4]' --set membership.minimum=3", 0,
 		"`pbft` with 3 members guarantees nothing");
@@ -82,7 +86,7 @@ TEST(labels_name_the_rules)
 	write_file("rules.yaml",
 		BASE "sweep: {membership: [none, {kind: suspend, every: 2, evidence: decision}], validators: [9, 10, 11]}\n");
 	expect("$SYNOD run rules.yaml -o rules.h5 && $SYNOD plot rules.h5 --kind line --kpi messages -o rules.svg && "
-		   "grep 'fixed members' rules.gp && ! grep 'suspend membership' rules.gp",
+		   "grep 'fixed members' rules.gp && grep \"label 'suspend'\" rules.gp",
 		0, NULL);
 }
 
@@ -163,6 +167,7 @@ TEST(no_output_calls_a_rate_worse_because_attackers_were_removed)
 		"not compared, because the removal");
 	expect(
 		"$SYNOD show rates.h5 --latex --kpi detection_f1 --across scorer -w scorer=reputation | grep mathbf", 1, NULL);
+	expect("$SYNOD show rates.h5 --latex --kpi mae --across scorer", 0, "mathbf");
 	expect(
 		"$SYNOD plot rates.h5 --kind heat --kpi detection_f1 --note none -o heat.svg" ONE_LINE, 0, "Darker is lower");
 	expect("$SYNOD plot rates.h5 --kind box --kpi auc --note none -o box.svg" ONE_LINE, 0, LEAVE);

@@ -1,4 +1,5 @@
 /* Searches, geometric ranges, samples and tables of points, as a user runs them. */
+#include "printed_notes.h"
 #include "program.h"
 
 #include <math.h>
@@ -52,7 +53,7 @@ TEST(says_what_short_runs_can_hide)
 		RUN "-o short.h5 | tr '\\n' ' '", 0, "about 6 % too high");
 	expect("$SYNOD stats short.h5 --words", 0, "about 6 % too high");
 	expect("$SYNOD plot short.h5 -o short.svg && cat short.gp", 0, "limit: above the range");
-	expect(RUN "--set stop.time=13s | grep -c 'can hide'", 1, "0\n");
+	expect_not_noted(RUN "--set stop.time=13s", "hidden-overload");
 }
 
 /* The leader sends each request of 10 kB three times, so 1 Mbit/s carries about four in a second. */
@@ -151,7 +152,8 @@ TEST(ranks_the_keys_of_a_formula)
 	expect("$SYNOD stats sample.h5 --kpi latency_mean_s --words", 0,
 		"correction, `workload.size` had no detectable effect");
 	expect("$SYNOD plot sample.h5 --format svg", 0, "figures/influence.svg\nfigures/scatter.svg\n");
-	expect("grep -c Pale figures/influence.gp", 1, "0\n");
+	expect("grep -c 'pale ones' figures/influence.gp", 1, "0\n");
+	expect("$SYNOD plot sample.h5 --kind influence --kpi throughput_per_s -o rate.svg && cat rate.gp", 0, "pale ones");
 }
 
 TEST(rankings_and_steady_states_name_omitted_work)

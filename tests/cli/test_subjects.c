@@ -1,4 +1,5 @@
 /* The default table shows the quantity that an experiment is about. */
+#include "printed_notes.h"
 #include "program.h"
 
 ALL_TESTS_WITH(make_folder, remove_folder);
@@ -25,9 +26,8 @@ TEST(the_table_the_figure_and_the_report_have_the_same_kpis)
 	expect("sed -n 2,3p out | awk '{print $2}' | xargs", 0, "28 35\n");
 	expect("$SYNOD plot t.h5 --force -o f.svg >/dev/null && grep -o '^# [^:]*' f.dat | paste -s -d ,", 0,
 		"# mean latency (ms),# messages per item\n");
-	expect(
-		"$SYNOD report t.h5 --force -o r.html && grep -m 1 '<thead' r.html >head && grep -q 'mean latency' head && grep -q 'messages per item' head && ! grep -E 'commit|throughput' head",
-		0, NULL);
+	expect("$SYNOD report t.h5 --force -o r.html && grep -m 1 '<thead' r.html | sed 's/<[^>]*>/|/g' | tr -s '|'", 0,
+		"|protocol|runs|mean latency (ms)|messages per item|traffic per item (kB)|\n");
 }
 
 /* The two errors and the latency would fill this narrow table, and `none` would seem to beat PBFT. */
@@ -134,8 +134,8 @@ TEST(a_drift_that_only_audits_reveal_is_explained)
 		"validators: 4\nprotocol: none\nworkload: dimweight\nstop: {items: 200}\nmonitor: page-hinkley\n"
 		"predictor: {kind: linear, drift: {kind: jump, from: 1 s}}\n");
 	expect("$SYNOD run t.yaml", 0, "set `audit.share`");
-	expect("$SYNOD run t.yaml --set 'audit={share: 1, delay: 0 s}' | grep 'missed the drift'", 1, NULL);
-	expect("$SYNOD run t.yaml --set predictor.drift.size=0 | grep 'missed the drift'", 1, NULL);
+	expect_not_noted("$SYNOD run t.yaml --set 'audit={share: 1, delay: 0 s}'", "unaudited-drift");
+	expect_not_noted("$SYNOD run t.yaml --set predictor.drift.size=0", "unaudited-drift");
 }
 
 TEST(swept_maps_show_the_values_that_differ)

@@ -1,4 +1,5 @@
 /* The lines below the table of `run` must be true, must bear on the study, and must say each thing once. */
+#include "printed_notes.h"
 #include "program.h"
 
 #define REQUESTS "validators: 4\nworkload: requests\nstop: {items: 30}\n"
@@ -78,21 +79,24 @@ TEST(an_idle_attacker_is_reported_once)
 {
 	write_file("s.yaml",
 		REQUESTS "protocol: pbft\nattacks: [{kind: equivocate, count: 1}]\nsweep: {attacks.0.count: [1, 2]}\n");
-	says("", "(equivocate) had no effect", "Only followers");
+	says("-o s.h5 --force", "(equivocate) had no effect", "Only followers");
+	expect("$SYNOD stats s.h5 --kpi messages", 0, "Only followers");
 	says("", "attacks.0.count 2 (--run 1) is unsafe", "(1 of 1 runs)");
 }
 
 TEST(an_idle_validator_is_no_measure_of_the_capacity)
 {
 	write_file("s.yaml", REQUESTS "protocol: pbft\nfaults: [{kind: slow-node, nodes: [3], delay: 5 ms}]\n");
-	says("--set stop.items=300", "validator 3 is the busiest, but it does not limit", "busy 0 %");
+	says("--set stop.items=300", "validator 3 is the busiest, but it does not limit", "spare capacity");
+	expect("tr -s ' \\n' ' ' <said", 0, "form a quorum without it");
+	expect("COLUMNS=999 $SYNOD run s.yaml -q --set stop.items=300 --set node.receive=500us", 0, "spare capacity");
 }
 
 TEST(a_slow_leader_without_heartbeats_is_the_limit)
 {
 	write_file("s.yaml",
 		REQUESTS "protocol: {kind: raft, heartbeat: off}\nfaults: [{kind: slow-node, nodes: [0], delay: 20 ms}]\n");
-	says("--set stop.items=1000", "the one at validator 0 is", "without it");
+	says("--set stop.items=1000", "the one at validator 0 is", "quorum without it");
 }
 
 /* Receiving and answering a request takes the leader 1 ms, so it serves 1000 per second at any load. */
@@ -101,14 +105,15 @@ TEST(a_throughput_at_the_capacity_is_no_congestion)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nnode: {send: 600 us, receive: 400 us}\nstop: {items: 4200}\n"
 		"workload: {kind: requests, client_timeout: off, arrivals: {kind: poisson, rate: 2100 /s}}\n");
-	says("", "the CPUs limit the throughput", "congestion");
+	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, "the CPUs limit the throughput");
+	expect_not_noted("$SYNOD show s.h5 --summary", "congestion");
 }
 
 TEST(notes_on_training_advise_only_what_fits)
 {
 	write_file("s.yaml", TRAINING "aggregator: mean\n");
 	says("--set 'attacks=[{kind: sign-flip, count: 1, factor: 100}]'", "training diverged", "the learning rate");
-	says("--set workload.rate=1000", "lower the learning rate", "judging attacks");
+	expect("$SYNOD run s.yaml -q --set workload.rate=1000", 0, "lower the learning rate");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);

@@ -1,4 +1,5 @@
 /* Validators that stay behind, stalls with different causes, and violations in runs that go on. */
+#include "printed_notes.h"
 #include "program.h"
 
 /* Validator 0 orders the requests. With `resends`, each entry carries all earlier ones. */
@@ -213,10 +214,8 @@ TEST(a_validator_far_behind_gets_a_note)
 		"$SYNOD run far.yaml --set \"protocol=$p\"; done | grep -Ec 'validator 2 is running and honest, but is (at least )?1[12]'",
 		0, "5\n");
 	expect("$SYNOD run far.yaml --set protocol=raft", 0, "it has executed 78 of 199 instances");
-	expect(
-		"$SYNOD run far.yaml --set protocol=raft --set faults.0.from=19.7s | grep -c 'running and honest'", 1, "0\n");
-	expect(
-		"$SYNOD run far.yaml --set protocol=raft --set faults.0.kind=crash | grep -c 'running and honest'", 1, "0\n");
+	expect_not_noted("$SYNOD run far.yaml --set protocol=raft --set faults.0.from=19.7s", "far-behind");
+	expect_not_noted("$SYNOD run far.yaml --set protocol=raft --set faults.0.kind=crash", "far-behind");
 	expect("$SYNOD run far.yaml --set protocol=authority --set validators=6 --set stop.time=200s "
 		   "--set workload.arrivals.rate=0.2/s",
 		0, "validator 2 is running and honest"); /* its lag is less than ten of these long latencies */

@@ -1,4 +1,5 @@
 /* Comparisons in `where`, and claims that use them or a ratio. */
+#include "printed_notes.h"
 #include "program.h"
 
 static int prepare(void **state)
@@ -106,8 +107,9 @@ TEST(the_summary_has_only_the_notes_and_violations_of_the_chosen_points)
 		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=raft >said && ! grep -e view_timeout -e Safe said && cat said",
 		0, "is unsafe");
 	expect(
-		"$SYNOD show s.h5 --summary --long --kpi mae,latency_mean_s -w 'attacks.0.nodes=[]' >said && ! grep -e 'is unsafe' -e 'the default' said && cat said",
+		"$SYNOD show s.h5 --summary --long --kpi mae,latency_mean_s -w 'attacks.0.nodes=[]' >said && ! grep 'is unsafe' said && cat said",
 		0, "latency_mean");
+	expect_not_noted("$SYNOD show s.h5 --summary --long -w 'attacks.0.nodes=[]'", "default-wait", "default-suspected");
 	expect("cat said", 0, "unsafe or unfinished runs occur at 2 of the others");
 	expect("cat said", 0, "0 supported, 0 undecided, 1 contradicted");
 	expect("! $SYNOD show s.h5 --notes --json | grep points=", 0, NULL);

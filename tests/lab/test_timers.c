@@ -206,7 +206,7 @@ TEST(events_of_modules)
 		struct outcome *outcome = study_run(study, 0, 0);
 		assert_int_equal(n_events, cases[i].is_unhandled ? 0 : 5);
 		assert_near(kpi(outcome, "latency_mean_s"), 1, 1e-9);
-		assert_int_equal(strstr(outcome->summary.note_records, "unhandled-event") != NULL, cases[i].is_unhandled);
+		assert_int_equal(has_note(outcome, "unhandled-event"), cases[i].is_unhandled);
 		outcome_destroy(outcome);
 		workload->plugin = vector;
 	}

@@ -1,5 +1,6 @@
 """Runs scenarios in a temporary folder, for the laws on whole studies. The variable SYNOD names the program."""
 import csv
+import functools
 import json
 import math
 import os
@@ -27,6 +28,12 @@ def number(text):
         return text
 
 
+@functools.cache
+def declared_codes():
+    listed = json.loads(subprocess.check_output([os.environ["SYNOD"], "list", "notes", "--json"]))
+    return {note["name"] for note in listed["notes"]}
+
+
 class Study:
     def __init__(self, scenario, tables=None):
         """`tables` are CSV files by their names, as lists of rows."""
@@ -46,6 +53,12 @@ class Study:
     def table(self, name="runs"):
         rows = csv.DictReader(self.call("show", "s.h5", "--csv", "--table", name).splitlines())
         return [{key: number(text) for key, text in row.items()} for row in rows]
+
+    def notes(self, *codes):
+        """The texts of the notes with these codes. A misspelt or retired code fails, since it would find nothing."""
+        assert codes and set(codes) <= declared_codes(), f"not all of {codes} are codes of notes"
+        listed = json.loads(self.call("show", "s.h5", "--notes", "--json"))
+        return [note["text"] for note in listed if note["code"] in codes]
 
     def results(self, claims):
         """The result of each claim."""

@@ -73,6 +73,7 @@ def run(scenario):
         return None
     row = study.table()[0]
     row["notes"] = [note["text"] for note in json.loads(study.call("show", "s.h5", "--notes", "--json"))]
+    row["late"] = study.notes("late-part")
     return row if row["verdict"] == "completed" else None
 
 
@@ -85,7 +86,7 @@ def faults(stop, before, row, is_larger):
         if not is_named("length", row):
             yield f"it ends after {row['items']:g} items and {row['simulated_s']:g} s"
         return
-    yield from (f"a false note: {note}" for note in row["notes"] if re.match("`stop.* was not reached", note))
+    yield from (f"a false note: {note}" for note in row["late"] if note.startswith("`stop"))
     for total in TOTALS:
         unit = "ticks_accepted" if is_larger and total == "paid" else "items"
         if before.get(total, 0) > 0:

@@ -1,5 +1,7 @@
 #include "study.h"
 
+#include "note_codes.h"
+
 #include <math.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -131,6 +133,19 @@ int64_t int_at(const struct outcome *outcome, enum table_id table, size_t row, c
 const char *string_at(const struct outcome *outcome, enum table_id table, size_t row, const char *column)
 {
 	return cell_at(outcome, table, row, column, COLUMN_STRING).string;
+}
+
+bool has_note(const struct outcome *outcome, const char *code)
+{
+	assert_declared(code);
+	struct note_record note;
+	for (const char *texts = outcome->summary.notes, *records = outcome->summary.note_records;
+		note_record_next(&texts, &records, &note);) {
+		if (note_declared(note.words) == note_declared(code)) {
+			return true;
+		}
+	}
+	return false;
 }
 
 void assert_verdict_at(const char *file, int line, const struct outcome *outcome, const char *wanted)

@@ -54,6 +54,9 @@ double real_at(const struct outcome *outcome, enum table_id table, size_t row, c
 int64_t int_at(const struct outcome *outcome, enum table_id table, size_t row, const char *column);
 const char *string_at(const struct outcome *outcome, enum table_id table, size_t row, const char *column);
 
+/* Has the run stored a note with this code? A code that is not declared fails the test. */
+bool has_note(const struct outcome *outcome, const char *code);
+
 /* Fails with the verdict's reason. */
 #define assert_verdict(outcome, wanted) assert_verdict_at(__FILE__, __LINE__, outcome, wanted)
 void assert_verdict_at(const char *file, int line, const struct outcome *outcome, const char *wanted);

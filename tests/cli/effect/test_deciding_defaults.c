@@ -1,4 +1,5 @@
 /* A run names the default that decides its result, and `synod effect --defaults` tests the conclusions against the defaults. */
+#include "printed_notes.h"
 #include "program.h"
 
 /* Each item waits 2 s for the crashed validator, and PBFT then adds four delays of 10 ms. */
@@ -232,6 +233,15 @@ static void only_first_says(const char *first, const char *second, const char *w
 	expect(command, 0, NULL);
 }
 
+static void only_first_has(const char *first, const char *second, const char *code)
+{
+	char command[600];
+	snprintf(command, sizeof(command), "$SYNOD run s.yaml -q %s", first);
+	expect_noted(command, code);
+	snprintf(command, sizeof(command), "$SYNOD run s.yaml -q %s", second);
+	expect_not_noted(command, code);
+}
+
 /* Only the client's timeout recovers a lost request. After a crash, it expires long before there is a new leader. */
 TEST(the_election_of_raft_is_not_blamed_on_the_timeout_of_clients)
 {
@@ -270,9 +280,9 @@ TEST(waits_of_the_warm_up_are_not_blamed)
 	write_file("s.yaml",
 		"validators: 4\nprotocol: pbft\nworkload: {kind: requests, arrivals: 20 /s}\nstop: {time: 12 s}\n"
 		"faults: [{kind: crash, nodes: [0], from: 1 s}]\n");
-	only_first_says("", "--set warmup=5s", "% of the latency");
+	only_first_has("", "--set warmup=5s", "default-wait");
 	/* The automatic warm-up ends before the crash, so its waits count. */
-	only_first_says("--set warmup=auto", "--set warmup=5s", "% of the latency");
+	only_first_has("--set warmup=auto", "--set warmup=5s", "default-wait");
 }
 
 /* The timer for a block's missing parent also expires if this parent has arrived in the meantime. */
@@ -303,9 +313,9 @@ TEST(equal_reports_are_named_instead_of_the_threshold)
 	expect(
 		"(echo truth,a,b,c,d,e,f,g; for i in 1 2 3 4 5 6; do echo 9,8,10,9,9,9,9,9; echo 9,9,9,10,8,9,9,9; done) >d.csv",
 		0, NULL);
-	only_first_says("--set scorer=classifier", "--set scorer=z-score", "most reports were identical");
-	only_first_says("", "--set workload=dimweight --set stop.items=50", "most reports were identical");
-	only_first_says("--set 'membership={kind: suspend, every: 4}'", "--set scorer=none", "most reports were identical");
+	only_first_has("--set scorer=classifier", "--set scorer=z-score", "equal-reports");
+	only_first_has("", "--set workload=dimweight --set stop.items=50", "equal-reports");
+	only_first_has("--set 'membership={kind: suspend, every: 4}'", "--set scorer=none", "equal-reports");
 	expect_named("--kpi mae", "");
 }
 
@@ -319,7 +329,7 @@ TEST(equal_attackers_are_not_blamed_for_a_scorer_without_a_spread)
 		"function score(reports)\n  local scores = {}\n"
 		"  for i, report in ipairs(reports) do scores[i] = report == 10 and 0 or 1 end\n  return scores\nend\n");
 	expect("(echo truth,a,b,c,d,e,f,g; yes 9,8,9,10,9,9,9,7 | head -12) >d.csv", 0, NULL);
-	only_first_says("", "--set scorer=ten.lua", "most reports were identical");
+	only_first_has("", "--set scorer=ten.lua", "equal-reports");
 }
 
 TEST(the_setup_states_the_default_that_prevents_an_attack)

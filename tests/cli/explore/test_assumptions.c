@@ -1,4 +1,5 @@
 /* Assumptions: the search obeys those that a script or a scenario states, and finds the violation without each. */
+#include "printed_notes.h"
 #include "program.h"
 
 /* Validator 0 numbers the requests, and a request counts when the last validator has it. Nothing is repeated. The parameter
@@ -150,11 +151,11 @@ TEST(reliable_links_keep_a_message_to_oneself)
 	write_file("note.lua",
 		"function request(t) send((self + 1) % n, 'ping') send(self, 'note', t) end\nfunction message.ping(from) end\n"
 		"function message.note(from, t) commit(t + 1, t) end\n");
-#define NOTE \
+#define TO_SELF \
 	"links.yaml --set protocol=note.lua --set stop.items=1 --set workload='{kind: requests, client_timeout: off}' " \
 	"--set assumes.reliable_links=on " FAULTS("{kind: rule, message: ping, action: crash, until: 70 ms}")
-	expect("$SYNOD run " NOTE ENFORCED "--strict >said && ! grep 'no effect' said", 0, NULL);
-	expect("$SYNOD trace " NOTE "| grep -c 'drop  *note'", 0, "3\n");
+	expect_not_noted("$SYNOD run " TO_SELF ENFORCED "--strict", "idle-part");
+	expect("$SYNOD trace " TO_SELF "| grep -c 'drop  *note'", 0, "3\n");
 }
 
 /* Validator 0 draws the coin at 0.1 s. Validator 2 checks the first vote that it gets. */

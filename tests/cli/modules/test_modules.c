@@ -1,4 +1,5 @@
 /* Modules built against an installed tree: what they bring, what is refused, and what results say of them. */
+#include "printed_notes.h"
 #include "program.h"
 
 #include "base/poison.h"
@@ -146,7 +147,7 @@ TEST(a_missing_module_is_named_wherever_a_result_runs_again)
 	for (size_t i = 0; i < sizeof(scenarios) / sizeof(*scenarios); i++) {
 		setenv("SCENARIO", scenarios[i], 1);
 		expect("eval $INSTALLED check $SCENARIO", 0, "the scenario ran with the module ");
-		expect("! eval $INSTALLED check --module seven.so $SCENARIO 2>&1 | grep 'note: the scenario ran'", 0, NULL);
+		expect("! eval $INSTALLED check --module seven.so $SCENARIO 2>&1 | grep 'the scenario ran with'", 0, NULL);
 	}
 	expect("$INSTALLED verify seven.h5", 1, "seven.h5 was made with the module seven: add --module");
 	expect("$INSTALLED run seven.yaml -q -o plain.h5 && $INSTALLED stats plain.h5 seven.h5 --kpi mae", 0,
@@ -429,7 +430,7 @@ TEST(a_count_of_a_variant_is_not_mistaken_for_another)
 		0, NULL);
 	expect("$INSTALLED run eager.yaml -q --module eager.so --set replications=1 --set workload.kind=kv", 0,
 		"the results lack the KPI `retries` of `kv`");
-	expect("! $INSTALLED run eager.yaml -q --module eager.so -o eager.h5 2>&1 | grep 'lack the KPI'", 0, NULL);
+	expect_not_noted("$INSTALLED run eager.yaml -q --module eager.so -o eager.h5", "module-kpi");
 	expect("$INSTALLED stats eager.h5 --kpi retries --by protocol --against raft --words", 0,
 		"Runs that do not measure this KPI are shown as 0 (raft).");
 	expect("! $INSTALLED stats eager.h5 --kpi elections --by protocol 2>&1 | grep 'do not measure'", 0, NULL);
@@ -461,6 +462,7 @@ TEST(state_between_runs_gets_a_warning)
 	expect(SLIP("static int n; if (++n <= 10) return") RUN_SLIP, 0,
 		"warning: the module `slip` has changed a global or static variable");
 	expect("$INSTALLED show slip.h5 --summary --module slip.so", 0, "note: the module `slip` has changed a global");
+	expect_noted("$INSTALLED show slip.h5 --summary", "module-variable");
 	expect("$INSTALLED run slip.yaml -q --module slip.so -o slip.h5", 0, "warning: the module `slip` has changed");
 	expect("$INSTALLED run slip.yaml -q --module slip.so --reuse slip.h5 -o reused.h5", 0,
 		"warning: the module `slip` has changed");
@@ -469,8 +471,10 @@ TEST(state_between_runs_gets_a_warning)
 	expect(VERIFY_SLIP, 1, "a module or program is not deterministic");
 	/* A table that is filled on first use. */
 	expect(SLIP("static volatile int table; table = 1") RUN_SLIP " && " VERIFY_SLIP, 0, "slip.h5: reproduced");
-	expect(SLIP("if (random_unit(view->stream) < .5) return") "! " RUN_SLIP " 2>&1 | grep 'the module'", 0, NULL);
-	expect("! $INSTALLED run small.yaml -q --module all2.so 2>&1 | grep 'the module'", 0, NULL);
+	expect(SLIP("if (random_unit(view->stream) < .5) return") RUN_SLIP, 0, NULL);
+	expect_not_noted("$INSTALLED show slip.h5 --summary", "module-variable", "module-generator");
+	expect("$INSTALLED run small.yaml -q --module all2.so -o sound.h5", 0, NULL);
+	expect_not_noted("$INSTALLED show sound.h5 --summary", "module-variable", "module-generator");
 }
 
 TEST(a_forgotten_build_gets_a_warning)
@@ -479,7 +483,7 @@ TEST(a_forgotten_build_gets_a_warning)
 	expect(SLIP("") RUN_SLIP " && ! $INSTALLED pack slip.h5 2>&1 | grep warning", 0, NULL);
 	expect("touch -d yesterday slip.so && " RUN_SLIP, 0,
 		"warning: the source of the module `slip` is newer than its compiled file");
-	expect("grep -c module-stale slip.h5", 1, NULL);
+	expect_not_noted("$INSTALLED show slip.h5 --summary", "module-stale");
 	/* Without libarchive, `pack` fails after its warning. */
 	expect("$INSTALLED pack slip.h5 2>&1 | grep 'warning: slip.c may have changed since'", 0, NULL);
 	expect(SLIP("return") "$INSTALLED pack slip.h5 2>&1 | grep 'warning: slip.c'", 0, NULL);

@@ -1,4 +1,5 @@
 /* `synod new --data` on small generated tables of each kind. */
+#include "printed_notes.h"
 #include "program.h"
 
 #include "tables/known_words.h"
@@ -56,6 +57,7 @@ TEST(models_meet_the_gradient_attack)
 	expect("$SYNOD new plant --data plant.csv --target power --missing -999", 0,
 		"20 are for training and 20 are items, with 2 features");
 	expect("$SYNOD run plant.yaml --set replications=1 -o plant.h5", 0, "gradient");
+	expect("cat plant.yaml", 0, "kind: gradient");
 	expect("$SYNOD verify plant.h5", 0, NULL);
 }
 
@@ -91,7 +93,7 @@ TEST(units_in_headings_are_understood)
 TEST(only_gaps_that_favour_the_liars_get_a_note)
 {
 	table("three.csv", "a,b,c,d", 6, "i + .5, i + .25, i + .75, (i == 2 ? \"\" : i + .5)");
-	expect("$SYNOD new three --data three.csv >said && ! grep gaps said", 0, NULL);
+	expect("$SYNOD new three --data three.csv >said && ! grep 'may send half' said", 0, NULL);
 	table("two.csv", "a,b,c,d", 6, "i + .5, i + .25, (i == 2 ? \",\" : i + .75 \",\" i + .5)");
 	expect("$SYNOD new two --data two.csv", 0, "the attackers may send half or more");
 }
@@ -128,8 +130,9 @@ static void expect_study(const char *options, const char *changes, const char *c
 		"! grep ' is unsafe: ' ran && $SYNOD show own.h5 --claims",
 		options, changes);
 	expect(command, 0, claim);
-	expect("$SYNOD show own.h5 --claims >said && ! grep -E 'no (run|value)' said && cat said", 0,
-		"supported: A Byzantine leader breaks Raft.");
+	expect("$SYNOD show own.h5 --claims", 0, "supported: A Byzantine leader breaks Raft.");
+	expect("$SYNOD show own.h5 --claims --json >said && grep -q '\"mean\": [0-9]' said && ! grep '\"mean\": null' said",
+		0, NULL);
 	expect("$SYNOD show own.h5 --csv | grep -c ,stalled,", 1, "0");
 	expect("$SYNOD plot own.h5 -o own.svg && ! grep 'left out' own.svg && grep -c 'Cost without' own.svg", 0, NULL);
 }
@@ -151,6 +154,12 @@ TEST(the_study_of_consensus_fits_each_kind_of_table)
 	expect_study(
 		"--data level.csv --truth real", "--set attacks.0.offset=8", "error 0.25 (median) against 2.25 (mean)");
 	expect("cat own.yaml", 0, "shuffle: on");
+	expect("cat own.yaml", 0, "PBFT withstands");
+	expect(
+		"$SYNOD run own.yaml --set replications=2 --set stop.items=6 --set 'claims=[]' --no-table", 0, " is unsafe: ");
+	expect(
+		"$SYNOD run own.yaml --set replications=2 --set stop.items=6 --set network.loss=1 -o lost.h5 >ran && $SYNOD plot lost.h5 -o lost.svg && cat lost.svg",
+		0, "left out");
 	expect(
 		"$SYNOD plot own.h5 --width column -o own.svg && grep lmargin own.gp | sort -u | wc -l | grep -x 2", 0, NULL);
 	expect("cat own.yaml", 0, "offset: 5.5}");
@@ -474,6 +483,8 @@ TEST(panels_and_claims_select_cases_by_the_names_that_tables_show)
 	expect("$SYNOD new four --like consensus --data four.csv 2>&1 | grep -c 'selects no run'", 1, "0");
 	expect("grep -c 'case=Byzantine leader' four.yaml", 0, "3");
 	expect("$SYNOD check consensus-demo 2>&1 | grep -c 'selects no run'", 1, "0");
+	expect("sed 's/case=Byzantine leader/case=nobody/' four.yaml >none.yaml && $SYNOD check none.yaml -q", 1,
+		"selects no run");
 }
 
 TEST(a_trimmed_mean_is_proposed_only_if_it_differs_from_the_median)
@@ -495,7 +506,7 @@ TEST(guessed_roles_keep_their_warnings_until_the_user_confirms_them)
 	expect("$SYNOD run pets.yaml -o pets.h5 >said 2>&1 && $SYNOD show pets.h5 --notes", 0, "delete `guessed: on`");
 	expect("grep '^  shop  *source' said", 0, NULL);
 	expect(
-		"sed /guessed/d pets.yaml >checked.yaml && $SYNOD run checked.yaml -o checked.h5 >said 2>&1 && ! grep -e \"never reports\" -e guessed said",
+		"sed /guessed/d pets.yaml >checked.yaml && $SYNOD run checked.yaml -o checked.h5 >said 2>&1 && ! grep -e 'never reports' -e guessed said",
 		0, NULL);
 	expect("$SYNOD run checked.yaml --json | cmp - guessed.json", 0, NULL);
 	expect(
@@ -549,12 +560,11 @@ TEST(a_model_that_loses_against_a_constant_gets_a_note)
 	expect("echo 'workload: {kind: readings, data: turn.csv, target: y}\nprotocol: raft' >turn.yaml", 0, NULL);
 	table("turn.csv", "x,y", 80, "i % 8, (i < 40 ? i % 8 : 7 - i % 8) + .5");
 	expect("$SYNOD run turn.yaml", 0, "`mae` than always predicting");
-	expect(
-		"! $SYNOD run turn.yaml --set 'attacks=[{kind: targeted, count: 1}]' 2>&1 | grep 'always predicting'", 0, NULL);
+	expect_not_noted("$SYNOD run turn.yaml --set 'attacks=[{kind: targeted, count: 1}]'", "below-constant");
 	table("turn.csv", "x,y", 80, "i % 8, ((i < 40 ? i % 8 : 7 - i % 8) < 3 ? \"low\" : \"high\")");
 	expect("$SYNOD run turn.yaml", 0, "is less accurate than always predicting");
 	table("turn.csv", "x,y", 80, "i % 8, i % 8 + 100.5");
-	expect("! $SYNOD run turn.yaml 2>&1 | grep 'always predicting'", 0, NULL);
+	expect_not_noted("$SYNOD run turn.yaml", "below-constant");
 }
 
 TEST(a_faulty_sensor_stays_a_source)

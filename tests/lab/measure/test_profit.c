@@ -227,7 +227,7 @@ TEST(test_choices_without_meaning_are_noted)
 	} cases[] = {{"10 ms", 60, ""}, {"10 ms", 8, "still experimenting"}};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		struct outcome *outcome = run_text(text, cases[i].latency, cases[i].n_items);
-		assert_int_equal(strstr(outcome->summary.note_records, "honest_share") != NULL, i > 0);
+		assert_int_equal(has_note(outcome, "untried-strategies"), i > 0);
 		assert_non_null(strstr(outcome->summary.notes, cases[i].remark));
 		outcome_close(outcome);
 	}

@@ -114,7 +114,7 @@ TEST(the_size_of_a_change)
 TEST(the_events_of_jobs_are_not_judged)
 {
 	struct outcome *outcome = run_text(FOUR "workload: jobs\nstop: {items: 5}\n");
-	assert_null(strstr(outcome->summary.notes, "weaker"));
+	assert_false(has_note(outcome, "weaker-guarantee"));
 	assert_run(outcome, "completed", "reorganisations > 0, weaker_guarantee = nan");
 }
 

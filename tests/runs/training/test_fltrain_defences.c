@@ -140,7 +140,7 @@ TEST(a_note_says_that_the_attackers_exceed_faulty)
 		struct outcome *outcome = run_text(
 			SMALL "}\n%s\nattacks: [{kind: sign-flip, count: 2, factor: 100}]\n", cases[i].defence);
 		assert_verdict(outcome, "completed");
-		assert_int_equal(strstr(outcome->summary.note_records, "outside-honest") != NULL, cases[i].note != NULL);
+		assert_int_equal(has_note(outcome, "outside-honest"), cases[i].note != NULL);
 		assert_true(cases[i].note == NULL || strstr(outcome->summary.notes, cases[i].note) != NULL);
 		outcome_close(outcome);
 	}

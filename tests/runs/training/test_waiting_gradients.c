@@ -7,7 +7,7 @@
 
 #define TINY "kind: fltrain, data: synthetic, rows: 40, features: 2, classes: 2, store: {availability: 1}"
 
-static bool has_note(const struct outcome *outcome, const char *words)
+static bool note_says(const struct outcome *outcome, const char *words)
 {
 	return strstr(outcome->summary.notes, words) != NULL;
 }
@@ -31,10 +31,10 @@ TEST(late_gradients_fill_a_round_only_with_a_stated_staleness)
 		"validators: 7\nprotocol: raft\naggregator: mean\nnetwork: {latency: 10 ms}\n"
 		"workload: {kind: fltrain, model: linear, data: synthetic, rows: 200, rounds: 100, quorum: 5%s}\n";
 	struct outcome *outcome = run_text(text, "");
-	assert_false(has_note(outcome, "above that of the untrained model"));
+	assert_false(has_note(outcome, "loss-rose"));
 	assert_run(outcome, "completed", "loss < .05, gradient_age_mean < .3");
 	outcome = run_text(text, ", staleness: 2");
-	assert_true(has_note(outcome,
+	assert_true(note_says(outcome,
 		"To improve it, set `workload.optimiser: sgd`, or a much lower learning rate (`workload.rate`), since the gradients were stale"));
 	assert_run(outcome, "completed", "loss > 100, gradient_age_mean > 1");
 }
@@ -45,8 +45,8 @@ TEST(a_network_that_old_gradients_have_ruined_gets_a_note)
 	struct outcome *outcome = run_text(
 		"validators: 10\nprotocol: central\naggregator: mean\nseed: 2\n"
 		"workload: {kind: fltrain, model: mlp, quorum: 2, staleness: 100, rounds: 100}\n");
-	assert_true(has_note(outcome, "is hardly more accurate than always predicting the commonest class"));
-	assert_true(has_note(outcome, "the gradients were stale"));
+	assert_true(note_says(outcome, "is hardly more accurate than always predicting the commonest class"));
+	assert_true(note_says(outcome, "the gradients were stale"));
 	assert_run(outcome, "completed", "accuracy < .2");
 }
 
@@ -69,10 +69,10 @@ TEST(krum_on_sorted_labels_is_told_to_try_the_mean)
 	static const char text[] = "validators: 7\nprotocol: raft\naggregator: %s\n"
 							   "workload: {kind: fltrain, shards: sorted, rounds: 30, quorum: n}\n";
 	struct outcome *outcome = run_text(text, "krum");
-	assert_true(has_note(outcome, "try `aggregator: mean`"));
+	assert_true(note_says(outcome, "try `aggregator: mean`"));
 	assert_run(outcome, "completed", "rounds = 30");
 	outcome = run_text(text, "mean");
-	assert_false(has_note(outcome, "without any attacker"));
+	assert_false(has_note(outcome, "loss-rose") || has_note(outcome, "below-constant"));
 	assert_run(outcome, "completed", "rounds = 30");
 }
 
@@ -82,7 +82,7 @@ TEST(a_collapsed_model_is_told_to_lower_its_rate_first)
 	struct outcome *outcome = run_text(
 		"validators: 7\nprotocol: raft\naggregator: median\nworkload: {kind: fltrain, "
 		"quorum: n, rounds: 30, rate: 10, model: mlp, shards: {kind: dirichlet, alpha: 1}}\n");
-	assert_true(has_note(outcome, "To improve it, lower the learning rate (`workload.rate`)"));
+	assert_true(note_says(outcome, "To improve it, lower the learning rate (`workload.rate`)"));
 	assert_run(outcome, "completed", "rounds = 30");
 }
 
@@ -91,13 +91,13 @@ TEST(the_advice_on_a_rising_loss_follows_its_cause)
 	static const char text[] = "validators: 4\nprotocol: %s\naggregator: %s\nattacks: [%s]\nworkload: {kind: fltrain, "
 							   "model: linear, data: synthetic, rows: 80, rounds: 10, rate: 5, quorum: n}\n";
 	struct outcome *outcome = run_text(text, "raft", "mean", "");
-	assert_true(has_note(outcome, "To improve it, lower the learning rate (`workload.rate`)"));
+	assert_true(note_says(outcome, "To improve it, lower the learning rate (`workload.rate`)"));
 	assert_run(outcome, "completed", "gradient_age_mean = 0");
 	outcome = run_text(text, "raft", "{kind: centered-clipping, tau: 100}", "");
-	assert_true(has_note(outcome, "or raise the clipping radius"));
+	assert_true(note_says(outcome, "or raise the clipping radius"));
 	assert_run(outcome, "completed", "rounds = 10");
 	outcome = run_text(text, "raft", "mean", "{kind: sign-flip, count: 1}");
-	assert_false(has_note(outcome, "without any attacker"));
+	assert_false(has_note(outcome, "loss-rose") || has_note(outcome, "below-constant"));
 	assert_run(outcome, "completed", "rounds = 10");
 }
 
