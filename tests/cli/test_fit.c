@@ -303,6 +303,7 @@ TEST(as_many_keys_as_values_give_no_range)
 	expect(
 		FIT "rows.csv --fit network.latency,node.receive,node.send >said.txt; cat said.txt", 0, "have no range, since");
 	expect("grep -c 'likely range' said.txt", 1, "0");
+	expect(FIT "rows.csv --fit network.latency", 0, "likely range");
 }
 
 TEST(the_caption_names_only_drawn_marks)

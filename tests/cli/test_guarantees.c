@@ -67,6 +67,9 @@ TEST(shares_of_lying_clients_are_shares_of_the_population)
 		"whole validators and clients: 25 % is 8 of 30, 10 % is 1 of 7.");
 	expect("$SYNOD plot t.h5 --kind severity --kpi loss --format svg -o f && grep 'f = 2' f/severity-loss.gp", 1, NULL);
 	expect("grep '^9\\s' f/severity-loss.dat", 0, "9");
+	expect(
+		"$SYNOD run t.yaml -q -o t.h5 --force --set workload.population=none && $SYNOD plot t.h5 --kind severity --kpi loss --format svg -o f && cat f/severity-loss.gp",
+		0, "f = 2");
 }
 
 TEST(approximate_agreement_says_what_it_needs)
@@ -76,8 +79,8 @@ TEST(approximate_agreement_says_what_it_needs)
 	expect("$SYNOD check t.yaml 2>&1", 0, "f = 1 needs 6 validators");
 	expect("$SYNOD check t.yaml --set faulty=0 2>&1 | grep 'needs 6'", 1, NULL);
 	expect("$SYNOD check t.yaml --set validators=6 2>&1 | grep 'needs 6'", 1, NULL);
-	expect("$SYNOD check t.yaml --set network.topology=ring 2>&1", 1, "must be `full`");
-	expect("$SYNOD check t.yaml --set network.topology=ring 2>&1 | grep gossip", 1, NULL);
+	expect("$SYNOD check t.yaml --set network.topology=ring 2>&1", 1,
+		"must be `full` for approximate: its validators do not forward messages, and `ring` does not connect all of them directly\n");
 }
 
 TEST(liars_beyond_the_bound_and_rules_without_one_get_no_note)

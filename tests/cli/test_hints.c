@@ -223,4 +223,5 @@ TEST(the_weighted_median_is_said_to_use_the_weights_of_links)
 		"attacks: [{kind: targeted, nodes: [1], offset: 500}]\n");
 	expect("COLUMNS=999 $SYNOD run s.yaml -q >said 2>&1 && ! grep 'ignores the weights' said && cat said", 0,
 		"The weights of the links favour the attackers");
+	expect("$SYNOD check s.yaml -q --set aggregator=median", 0, "ignores the weights");
 }

@@ -26,7 +26,8 @@ TEST(bundles_are_refused_where_they_cannot_stand_for_requests)
 TEST(bundles_that_change_the_batching_get_a_note)
 {
 	write_file("load.yaml", LOAD);
-	expect(CHECK "--set workload.bundle=40", 0, "`protocol.batch` allows 120 requests instead of 100");
+	expect(
+		CHECK "--set workload.bundle=40", 0, "with whole bundles, `protocol.batch` allows 120 requests instead of 100");
 	expect(
 		"$SYNOD check networks/hotstuff --set workload.bundle=4", 0, "`mempool.size` allows 4 requests instead of 1");
 	expect("$SYNOD run load.yaml --set workload.bundle=50", 0, "fewer than three bundles");
@@ -45,7 +46,7 @@ TEST(commands_count_the_real_requests_of_bundles)
 
 TEST(long_runs_get_a_size_of_bundles)
 {
-	expect("$SYNOD check networks/narwhal --set stop.time=1h", 0, "with `workload.bundle: 40`");
+	expect("$SYNOD check networks/narwhal --set stop.time=1h", 0, "may take minutes; with `workload.bundle: 40`");
 	expect("$SYNOD check networks/narwhal 2>&1 | grep -c 'may take minutes'", 1, "0\n");
 }
 

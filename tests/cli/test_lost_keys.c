@@ -60,6 +60,9 @@ TEST(no_shipped_scenario_loses_a_key_or_omits_signatures)
 		   "$SYNOD check \"$scenario\" -q || exit; done 2>said && ! grep -e '" LOST
 		   "' -e 'the size of signatures' said",
 		0, NULL);
+	write_file("lone.lua", "function request(transaction) commit(transaction + 1, transaction) end\n");
+	write_file("s.yaml", BASE "node: {sign: 1 ms}\nsweep: {protocol: [pbft, lone.lua]}\n");
+	expect("$SYNOD check s.yaml -q", 0, "the size of signatures");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);

@@ -257,7 +257,9 @@ TEST(figures_compare_with_honest_work)
 		   "grep -q \"'honest validator'\" b.gp && ! grep \"label 'no attacks'\" b.gp && "
 		   "awk '/x, median/ {getline; y = $2} END {exit y < -8.5 || y > -7}' b.dat",
 		0, NULL);
-	expect("$SYNOD plot p.h5 --kind strategies -o s.svg && ! grep 'training\\|classes' s.gp", 0, NULL);
+	expect("$SYNOD plot p.h5 --kind box --kpi mae --by validators -o m.svg && cat m.gp", 0, "label 'no attacks'");
+	expect("$SYNOD plot p.h5 --kind strategies -o s.svg && sed 's/<[^>]*>//g' s.svg | tr -s ' \\t\\n' ' '", 0,
+		"reports or jobs. The error is the decisions’ mean absolute error. Runs are left out");
 }
 
 #define SCRIPT(text) "echo '" text "' >r.lua; "

@@ -170,7 +170,8 @@ TEST(a_heat_map_tells_small_values_apart)
 		"where='--kind heat --kpi mae --x attacks.0.offset --by attacks.0.count'; " RUN DRAW
 		"grep '^[0-9]' f.dat | cut -d ' ' -f 5 | paste -s -d ,",
 		0, "0,0,0.0333,2.40\n");
-	expect("grep -q 'set logscale cb' f.gp && ! grep 'worst case' f.gp", 0, NULL);
+	expect("grep -q 'set logscale cb' f.gp && " CAPTION, 0,
+		"Cells are from one replication. Each cell is the worst value over aggregator. Darker is worse, on a logarithmic scale. System: ");
 	expect("where='--kind heat --kpi bias --x attacks.0.offset --by attacks.0.count'; " DRAW CAPTION, 0,
 		"Darker is higher");
 }
@@ -180,8 +181,8 @@ TEST(a_caption_names_a_default_that_breaks_an_aggregator)
 #define TRIMMED(rule) \
 	"protocol: none\nvalidators: 10\nworkload: {kind: dimweight, quorum: n}\nstop: {items: 3}\n" \
 	"attacks: [{kind: targeted, count: 1}]\nsweep: {aggregator: [median, " rule "], attacks.0.count: [3, 4, 5]}\n"
-	expect_of(
-		TRIMMED("trimmed-mean"), RUN DRAW CAPTION, 0, "default of aggregator.faulty (trimmed-mean, 4 attackers).");
+	expect_of(TRIMMED("trimmed-mean"), RUN DRAW CAPTION, 0,
+		"outnumber the default of aggregator.faulty (trimmed-mean, 4 attackers).");
 	expect("where='--kind line --kpi latency_mean_s'; " DRAW "grep -c outnumber f.gp", 1, "0");
 	expect("where='--where aggregator=median'; " DRAW "grep -c outnumber f.gp", 1, "0");
 	expect_of(TRIMMED("{kind: trimmed-mean, faulty: 3}"), RUN DRAW "grep -c outnumber f.gp", 1, "0");
@@ -484,8 +485,8 @@ TEST(plot_does_not_repeat_the_caveat_of_its_caption)
 		"validators: 4\nprotocol: none\nworkload: dimweight\nstop: {items: 1}\nreplications: 30\n"
 		"sweep: {aggregator: [mean, median]}\n");
 	expect(
-		"$SYNOD run s.yaml -q -o s.h5 --force && $SYNOD plot s.h5 -o s.svg --force >said && grep skewed s.svg && ! grep caveat said",
-		0, NULL);
+		"$SYNOD run s.yaml -q -o s.h5 --force && $SYNOD plot s.h5 -o s.svg --force >said && grep skewed s.svg && tr '\\n' '|' <said && echo",
+		0, "s.svg|This is the figure of kind `panels`; --kind selects another one.|\n");
 }
 
 #define NAMES RUN DRAW "grep -o '^# [^:]*' f.dat"

@@ -88,7 +88,7 @@ TEST(claims_are_weights)
 {
 	write_file("t.csv", "truth,a,b,sa,sb\n0,1,-2,1,2\n");
 	expect_exact(NONE "aggregator: inverse-variance\n" TABLE "sd: [sa, sb]}", "bias", (1 - 2. / 4) / 1.25);
-	expect("! $SYNOD check s.yaml 2>&1 | grep 'no effect'", 0, NULL);
+	expect("$SYNOD check s.yaml -q 2>&1 | grep -c note:", 0, "1\n"); /* only that on the scales of `a` and `b` */
 }
 
 TEST(lies_reach_negative_values)

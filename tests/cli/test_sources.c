@@ -64,6 +64,8 @@ TEST(a_real_unit_needs_only_one_source)
 	expect_unit("truth,a,b (€),c", "mean absolute error (€);");
 	expect_unit("truth,a,b (EUR/MWh),c", "mean absolute error (EUR/MWh);");
 	expect_unit("truth,a,b (dB),c", "mean absolute error (dB);");
+	begin("truth,a,b (dB),c (kg)\n10,10,12,15\n");
+	expect("$SYNOD check s.yaml", 0, "compared without conversion");
 	expect_unit("truth,a (sheep),b (sheep),c (sheep)", "mean absolute error (sheep);");
 	expect_unit("truth (sheep),a,b (sheep),c", "mean absolute error (sheep);");
 	begin("truth (m),a,b (metrs),c\n10,10,12,15\n20,20,22,25\n");
@@ -94,8 +96,11 @@ TEST(names_stand_for_validators)
 	expect("$SYNOD verify r.h5", 0, NULL);
 	expect(RUN "--set 'faults=[{kind: crash, nodes: [roof]}]' --set validators=2", 2, "no validator reports `roof`");
 	write_file("e.csv", "from,to\nroof,south\nroof,north\n");
-	expect("! $SYNOD check s.yaml --set network.topology=e.csv --set network.gossip=flood 2>&1 | grep 'order of app'",
+	expect(
+		"! $SYNOD check s.yaml --set network.topology=e.csv --set network.gossip=flood 2>&1 | grep 'order of appearance'",
 		0, NULL);
+	write_file("e.csv", "from,to\nx,y\nx,z\n");
+	expect("$SYNOD check s.yaml --set network.topology=e.csv --set network.gossip=flood", 0, "order of appearance");
 }
 
 TEST(a_bare_number_is_a_position)
@@ -163,7 +168,9 @@ TEST(rules_use_the_numbers_that_exist)
 	begin(GAPS);
 	expect(VECTORS "--set aggregator=crh", 0, " 0.2962");
 	expect(VECTORS "--set aggregator=mean", 0, " 1.6146");
-	expect("! " VECTORS "--set 'sweep.aggregator=[crh, mean, weighted-median]' 2>&1 | grep gaps", 0, NULL);
+	expect("! " VECTORS
+		   "--set 'sweep.aggregator=[crh, mean, weighted-median]' 2>&1 | grep 'cannot handle missing values'",
+		0, NULL);
 	expect(VECTORS "--set aggregator=geometric-median", 0,
 		"`geometric-median` cannot handle missing values, which 3 of the vectors have");
 	expect(VECTORS "--set 'aggregator={kind: mean, before: nnm}'", 0, "`before` cannot handle missing values");

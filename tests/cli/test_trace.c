@@ -144,6 +144,7 @@ TEST(the_documents_figures_are_drawn_again)
 	expect("$SYNOD trace " VIEW_CHANGE " " KINDS " -o v.png --narrow && head -c 4 v.png", 0, "PNG");
 	expect("$SYNOD trace " VIEW_CHANGE " -o own.svg --title 'My own' && grep -c 'My own' own.svg", 0, "1\n");
 	expect("$SYNOD trace " VIEW_CHANGE " -o own.svg --title none --force && grep -c '(seed ' own.svg", 1, "0\n");
+	expect("grep -c '(seed ' busy.svg", 0, "1\n");
 	expect("$SYNOD trace " VIEW_CHANGE " --title none 2>&1", 2, "--title applies only to figures");
 	expect("$SYNOD trace " VIEW_CHANGE " " KINDS " -o v.pdf && head -c 5 v.pdf", 0, "%PDF-");
 }

@@ -64,6 +64,7 @@ TEST(equivocation_bounds_and_harmless_errors_are_named)
 		0, "one validator's view");
 	expect(WORST "--set aggregator=krum --set workload.quorum=n >out; grep 'faulty` (2 ' out && cat out", 0,
 		"may ignore some of them");
+	expect(WORST "| grep ^cause:", 0, NULL);
 	expect(WORST "--set workload.tolerance=1000 >out; ! grep ^cause: out && cat out", 0, "\nrisk:");
 }
 
@@ -116,6 +117,9 @@ TEST(an_answered_item_stays_answered)
 	expect(
 		"$SYNOD why s.yaml --item 4 --set protocol=raft --set workload.quorum=n --set 'attacks=[{kind: equivocate, nodes: [0]}]' >out; ! grep '^faults and' out && cat out",
 		0, "has no answer");
+	expect(
+		"$SYNOD why s.yaml --item 0 --set 'faults=[{kind: crash, nodes: [0, 1, 2, 3], from: 1 ms}]' | grep '^faults and'",
+		0, NULL);
 }
 
 #define STEM "a respiratory infection of the lower airways that the laboratory has confirmed as "

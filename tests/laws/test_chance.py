@@ -32,7 +32,7 @@ def main(n=100, first=0):
             file.flush()
             said = subprocess.run([os.environ["SYNOD"], "effect", file.name, "--defaults", "--strict", "--kpi",
                                    "mae,rmse", "-q", "-j1"], capture_output=True, text=True, check=False)
-        assert said.returncode in (0, 1) and "Not varied" in said.stdout and "No timer" not in said.stdout, said
+        assert said.returncode in (0, 1) and "Not varied" in said.stdout and "is repeated with" in said.stdout, said
         n_changed += "No value that was tried has" not in said.stdout
     print(f"{n_changed} of {n} studies have a change by chance")
     return n_changed > n / 10 + (2 * math.sqrt(n * .09) if n < 100 else 0)

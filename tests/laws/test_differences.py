@@ -178,6 +178,7 @@ def check_edits(a, b, stated):
 def check_planted(rng, swept):
     """Changes one number of each table by the smallest step. Returns the number of changes."""
     tables = {name: table for name, table in tables_of("a.h5").items() if len(table) > 0}
+    assert "equal numbers" in diff("a.h5", "a.h5")["text"]
     for name, table in tables.items():
         row = rng.randrange(len(table))
         column = rng.choice([column for column in table.dtype.names if table.dtype[column].kind != "S"])

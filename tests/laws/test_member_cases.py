@@ -282,9 +282,10 @@ class Steps(unittest.TestCase):
         forgery = {"kind": "rule", "message": "pre-commit", "from_nodes": [0], "to_nodes": [4], "action": "replace",
                    "with": ["qc = earlier"]}
         scenario = REQUESTS | {"validators": 5, "protocol": "hotstuff", "faults": [step(2, 0, [0, 2, 3, 4]), forgery]}
-        sent = synod("trace", "-", "--kind", "send", scenario=scenario).stdout
-        self.assertIn(" handover to", sent)
-        self.assertNotIn(" fetch to", sent)
+        for message, is_sent in ("handover", True), ("fetch", False):
+            trace = synod("trace", "-", "--kind", message, scenario=scenario)
+            events = [line for line in trace.stdout.splitlines() if not line.startswith("#")]
+            self.assertEqual((trace.returncode, bool(events)), (0, is_sent))
 
     def test_a_short_list_changes_nothing(self):
         (row,), table = run(REQUESTS | {"faults": [step(0, 0, [0, 1, 2])]}, "membership")

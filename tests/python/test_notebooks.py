@@ -157,7 +157,7 @@ class Notebooks(Case):
             with mock.patch.dict(os.environ, COLUMNS=str(width)):
                 shown = repr(synod.open(result))
             self.assertRegex(shown, r"note:\s+faults\.0")
-            self.assertNotIn("late-part", shown)
+            self.assertNotIn(result.notes[-1].code, shown)
 
     def test_an_opened_result_without_its_data_shows_its_summary(self):
         synod.run(readings(SOURCES.assign(truth=1.25)), output="r.h5")

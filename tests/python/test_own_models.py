@@ -91,18 +91,15 @@ class Models(Case):
         frame = standardised(datasets.load_iris)
         for model, kpi, rule, twin in (linear_model.Ridge(), "mae", numpy.median, "median"), \
                 (linear_model.RidgeClassifier(), "accuracy", lambda x: numpy.median(x), "majority"):
-            with warnings.catch_warnings(record=True) as notes:
-                warnings.simplefilter("always", synod.Note)
-                study = synod.study(frame, target="y", validators=3, replications=1, stop={"items": 3}, jobs=1,
-                                    predictor=model, aggregator=synod.rule(rule, name="rule"), output=f"{kpi}.h5",
-                                    scorer=synod.rule(lambda x: x * 0 + 1, name="scorer"))
+            study = synod.study(frame, target="y", validators=3, replications=1, stop={"items": 3}, jobs=1,
+                                predictor=model, aggregator=synod.rule(rule, name="rule"), output=f"{kpi}.h5",
+                                scorer=synod.rule(lambda x: x * 0 + 1, name="scorer"))
             values = study.result.runs.query("protocol == 'raft' and `attacks.0.count` == 0").set_index("case")[kpi]
             self.assertEqual([values["your rule"], values["your scorer"]], [values[twin]] * 2)
             self.assertIn("Your rule withstands", repr(study))
             self.assertIn("Ridge", study.result.scenario)
             self.assertIn("your rule", study.figure._repr_svg_())
             self.assertNotIn(os.getcwd(), study.result.scenario)
-            self.assertNotIn("the first is run", str([note.message for note in notes]))
 
     def test_what_a_rule_prints_is_shown(self):
         with contextlib.redirect_stdout(io.StringIO()) as printed:

@@ -450,7 +450,8 @@ class Gaps(Case):
                 (synod.rule(scaled, synod_gaps=True), means, None)]:
             result, notes = notes_of(self.SCENARIO, aggregator=rule)
             numpy.testing.assert_allclose(result["readings"].decision, expected, 1e-6)
-            self.assertIn(advice, notes) if advice else self.assertNotIn("cannot handle missing values", notes)
+            self.assertEqual("cannot handle missing values" in notes, advice is not None)
+            self.assertIn(advice or "", notes)
 
 
 TABLE = pandas.DataFrame({"x": numpy.arange(12.), "group": [*"abc"] * 4, "y": numpy.arange(12.) ** 2})
@@ -521,7 +522,7 @@ class Studies(Case):
         synod.call("verify", "grid.zip", allow_external=True, jobs=1)
         more, notes = notes_of(self.EXACT, sweep={**grid, "aggregator.a": [1.5, 2.5]}, reuse=result, jobs=1)
         numpy.testing.assert_allclose(more.runs.mae, [1.5, 3, 2.5, 5], 1e-5)
-        self.assertNotIn("runs are reused", notes)
+        self.assertRegex(notes, "^no run of .* is reused")
 
     def test_a_scenario_file_and_a_nested_sweep(self):
         Path("s.yaml").write_text(json.dumps({**self.EXACT, "aggregator": "mean"}))

@@ -180,6 +180,7 @@ class Content(Case):
                 ("blob store", {"protocol": "central", "workload": {"kind": "fltrain", "rounds": 1}})]:
             self.assertIn(words, " ".join(setup_of(**scenario).values()))
             self.assertNotIn(words, plain)
+        self.assertIn("no CPU time", setup_of()["system"])
         self.assertNotIn("no CPU time", setup_of(node={"receive": "1 us"})["system"])
 
     def test_a_training_has_the_rounds_that_stop_leaves_it(self):

@@ -215,7 +215,7 @@ class Rules(Case):
             return " ".join(said(synod.call, "check", "s.yaml", allow_external=True))
 
         self.assertIn("`binary: on` is much faster", notes())
-        self.assertNotIn("is slow", notes(binary=True))
+        self.assertNotIn("is much faster", notes(binary=True))
 
     def test_validators_get_a_list_of_predictors_in_turn(self):
         from sklearn.dummy import DummyClassifier, DummyRegressor

@@ -439,7 +439,7 @@ TEST_WITH(test_fixed_numbers, folder_setup, folder_teardown)
 	expect_row(data, "# mean latency (ms):  raft", 0, ANY, 4 + 8);
 	expect_row(data, "# mean latency (ms):  raft", 1, ANY, 64 + 8);
 	free(data);
-	expect_text(caption_of(figures, "cost.gp"), "only runs with batch 8.", NOT "veraged");
+	expect_text(caption_of(figures, "cost.gp"), "no CIs. The figure shows only runs with batch 8.");
 	/* At equal numbers of messages, one curve hides the other. */
 	static const char *const kpis[] = {"messages", "latency_mean_s"};
 	for (size_t i = 0; i < 2; i++) {

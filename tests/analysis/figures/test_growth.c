@@ -114,7 +114,11 @@ TEST_WITH(test_the_knee, folder_setup, folder_teardown)
 	const double right[] = {1, 5, .1, 0, 2, 7, .2, 0};
 	write_runs(in_folder(state, "zero.h5"), "validators", zero, 3, right, 2);
 	expect_figures(FIGURES(in_folder(state, "zero.h5"), lines, .kind = "cost"), 0);
-	expect_text(caption_of(lines, "cost.gp"), NOT "errors (%)");
+	expect_text(file_text(lines, "cost.gp"), NOT "errors (%)");
+	const double wrong[] = {1, 5, .1, .2, 2, 7, .2, 0};
+	write_runs(in_folder(state, "wrong.h5"), "validators", zero, 3, wrong, 2);
+	expect_figures(FIGURES(in_folder(state, "wrong.h5"), lines, .kind = "cost"), 0);
+	expect_text(file_text(lines, "cost.gp"), "errors (%)");
 	/* A higher rate without a value could be the highest. */
 	const double unknown[] = {100, 100, .010, 200, 199, .011, 400, 390, (double)NAN};
 	write_runs(in_folder(state, "unknown.h5"), "workload.arrivals.rate", kpis, 2, unknown, 3);
@@ -130,7 +134,7 @@ TEST_WITH(test_the_knee, folder_setup, folder_teardown)
 	const double overload[] = {1000, 1000, .010, 12000, 11400, .011, 40000, 390, (double)NAN};
 	write_runs(path, "workload.arrivals.rate", kpis, 2, overload, 3);
 	expect_figures(FIGURES(path, lines, .kind = "pareto"), 0);
-	expect_text(caption_of(lines, "pareto.gp"), "lowest latency: 12,000/s.");
+	expect_text(caption_of(lines, "pareto.gp"), "Rings mark the highest load", "lowest latency: 12,000/s.");
 	expect_figures(FIGURES(path, lines, .kind = "pareto", .without = FIGURE_FRONT | FIGURE_RINGS), 0);
 	expect_text(file_text(lines, "pareto.gp"), NOT "ls 24", NOT "ls 25");
 	/* In a run of 5 s, a latency of 0.5 s lowers the throughput to 90 %. A ring at 100/s would suggest a saturation. */

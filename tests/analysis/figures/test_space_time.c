@@ -63,7 +63,7 @@ TEST_WITH(test_shades, folder_setup, folder_teardown)
 	draw(state, &figure);
 	expect_file("x.gp", "from first 0, first -0.55 to first 40, first 2.55 back",
 		"from first 20, first -0.3 to first 60, first 0.3 back",
-		"partition from -0.01 to 0.04 s and the pause from 0.02 to 0.06 s.", NOT "loss from");
+		"marks the partition from -0.01 to 0.04 s and the pause from 0.02 to 0.06 s.");
 }
 
 TEST_WITH(test_overlapping_faults_are_shaded_once, folder_setup, folder_teardown)

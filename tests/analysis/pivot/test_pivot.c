@@ -189,6 +189,12 @@ TEST(unanswered_requests_never_look_fast)
 	expect_text(compared(path, request, 0), "\na       quick", "\nb       slow");
 	request.kpi = "mae";
 	expect_text(compared(path, request, 0), "\na       quick", "\nb       sound");
+	for (int r = 8; r < 24; r++) {
+		runs[r].verdict = NULL;
+		runs[r].unanswered = 0;
+	}
+	request = (struct compare_request){.kpi = "latency_mean_s"};
+	expect_text(compared(write_runs(state, runs, 24), request, 0), "Friedman");
 }
 
 TEST(constant_cells_have_no_test)

@@ -146,12 +146,12 @@ TEST(equal_groups_are_rarely_different)
 }
 
 static void expect_of(
-	const char *const *cells, size_t n_rows, enum compare_format format, const char *wanted, const char *absent)
+	const char *const *cells, size_t n_rows, enum compare_format format, const char *wanted, const char *also)
 {
 	static const char *const columns[] = {"system", "x"};
 	const struct sheet sheet = {n_rows, 2, columns, cells};
 	const struct compare_request request = {.sheet = &sheet, .kpi = "x", .by = {"system"}, .n_by = 1, .format = format};
-	expect_text(compared(NULL, request, 0), wanted, absent);
+	expect_text(compared(NULL, request, 0), wanted, also);
 }
 
 /* Three values against three have 20 orders, so neither a rank test nor Fisher's test can go below p = 0.1. */
@@ -162,6 +162,10 @@ TEST(no_test_is_chosen_or_recommended_that_cannot_become_significant)
 	expect_of(tied, 6, COMPARE_TABLES, "Welch", NOT "Use the rank test");
 	static const char *const events[] = {"a", "0", "a", "0", "a", "0", "b", "1", "b", "1", "b", "1"};
 	expect_of(events, 6, COMPARE_WORDS, "6 values are too few for a test", NOT "not significantly");
+	static const char *const more[] = {"a", "1", "a", "2", "a", "3", "a", "4", "a", "5", "a", "90", "b", "2", "b", "3",
+		"b", "4", "b", "5", "b", "6", "b", "99"};
+	expect_of(more, 12, COMPARE_WORDS, "Mann", "not significantly");
+	expect_of(more, 12, COMPARE_TABLES, "Welch", "Use the rank test");
 }
 
 /* The differences have no spread, and Welch's test cannot tell such widely spread groups apart. */

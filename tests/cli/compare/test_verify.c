@@ -149,6 +149,9 @@ TEST(stats_does_not_call_a_missing_comparison_identical)
 		"$SYNOD run errors.yaml -q -o both.h5 && $SYNOD run errors.yaml -q --set protocol=pbft --set aggregator=mean -o one.h5",
 		0, NULL);
 	expect("$SYNOD stats both.h5 one.h5 --kpi mae >said && ! grep 'identical to' said", 0, NULL);
+	expect(
+		"$SYNOD run errors.yaml -q --set 'sweep.aggregator=[mean, median]' -o four.h5 && $SYNOD stats four.h5 --kpi mae --by aggregator",
+		0, "raft: identical to ");
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);

@@ -13,6 +13,7 @@ TEST(a_violation_is_shown_again)
 		"grep '^# mine.lua, 3 validators' found/agreement.yaml && test $(grep -c '^#' found/agreement.yaml) -le 39 && "
 		"grep ' lost  *[a-z]* to v' found/agreement.yaml && ! grep 'rule . begins' found/agreement.yaml",
 		0, NULL);
+	expect("$SYNOD trace found/agreement.yaml | grep 'rule . begins'", 0, NULL);
 	expect("rm -r own && cd found && $SYNOD run agreement.yaml", 0, "unsafe");
 }
 

@@ -54,7 +54,8 @@ TEST(json_and_markers_of_documents_are_read)
 	write_file("marker.yaml", "--- # a comment\n{\"validators\"\n  :4}\n");
 	expect("$SYNOD check marker.yaml", 1, "marker.yaml:3:");
 	write_file("marker.yaml", "---\n" BASE "seed: x\n...\n");
-	expect("$SYNOD check marker.yaml 2>&1 | grep -c colon", 1, "0\n");
+	expect("$SYNOD check marker.yaml 2>&1 | wc -l", 0, "3\n"); /* the error, its line and a caret */
+	expect("$SYNOD check marker.yaml", 1, "marker.yaml:6:7: error: seed must be a whole number of at least 0, got x\n");
 }
 
 TEST(the_runs_of_a_journal_are_saved_and_completed)

@@ -233,7 +233,6 @@ TEST(violations_found_at_the_end_are_told)
 	assert_says(text, ", which had been overwritten: transaction ");
 	assert_says(text, " ms; found later)\n");
 	assert_says(text, "  verdict    unsafe: linearizability broken at ");
-	assert_silent(text, " against ");
 	free(text);
 }
 
@@ -396,12 +395,13 @@ TEST(pre_votes_are_no_votes)
 	text = text_of(scenario, &everything);
 	assert_says(text, "term 0, next_term 1, vote_granted yes");
 	assert_says(text, "pre-votes from a majority -> candidate");
-	assert_silent(text, "vote granted");
+	assert_silent(text, "-> grant vote");
 	free(text);
 	snprintf(scenario, sizeof(scenario), base, "[pre-vote, pre-vote-answer]",
 		", {kind: step, at: 100 ms, node: 1, action: campaign, force: on}");
 	text = text_of(scenario, &everything);
 	assert_says(text, "step -> candidate");
+	assert_says(text, "-> grant vote");
 	assert_says(text, "completed: the only item was accepted");
 	free(text);
 }

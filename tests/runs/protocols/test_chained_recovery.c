@@ -185,6 +185,12 @@ TEST(late_messages_need_no_answer)
 		assert_silent(text, "decide to v");
 		free(text);
 	}
+	char *text = text_of(
+		"validators: 4\nprotocol: hotstuff\nnetwork: {loss: 0.2}\nworkload: requests\nstop: {items: 20}\n",
+		&everything);
+	assert_says(text, "prepare to v");
+	assert_says(text, "decide to v");
+	free(text);
 }
 
 /* A Streamlet validator that hears nobody, or too few others, leads epochs all the same. It does not send all waiting
