@@ -1,42 +1,10 @@
 /* The kernels of base/kernels.h, in the vector types of gcc and clang. The build compiles this file once for each path and
  * precision. Only the number of lanes and a few instructions differ between the paths. */
-#include "base/kernels.h"
-#include "base/precision.h"
+#include "kernel_vectors.h"
 
 #include <assert.h>
 #include <math.h>
 #include <string.h>
-
-#ifdef KERNELS_AVX2
-#include <immintrin.h>
-#define PATH PRECISE(kernels_avx2)
-#define PATH_NAME "avx2"
-#define VECTOR_BYTES 32
-#else
-#define PATH PRECISE(kernels_portable)
-#define PATH_NAME "portable"
-#define VECTOR_BYTES 16
-#endif
-
-#ifdef SINGLE_PRECISION
-#define WIDTH STRIP_WIDTH_SINGLE
-#define AVX(operation) _mm256_##operation##_ps
-typedef int32_t mask __attribute__((vector_size(VECTOR_BYTES)));
-#else
-#define WIDTH STRIP_WIDTH
-#define AVX(operation) _mm256_##operation##_pd
-typedef int64_t mask __attribute__((vector_size(VECTOR_BYTES)));
-#endif
-
-#define PRODUCT PRECISE(product)
-#define LANES (VECTOR_BYTES / sizeof(scalar))
-
-typedef scalar vector __attribute__((vector_size(VECTOR_BYTES)));
-typedef scalar unaligned __attribute__((vector_size(VECTOR_BYTES), aligned(sizeof(scalar))));
-
-/* Loops of a constant length must be unrolled, so that their arrays of vectors stay in registers. */
-#define UNROLLED _Pragma("GCC unroll 12")
-#define INLINED static inline __attribute__((always_inline))
 
 #define STRIP_VECTORS (WIDTH / LANES)
 /* A tile has enough independent sums to hide the latency of an addition. */
@@ -50,62 +18,7 @@ typedef scalar unaligned __attribute__((vector_size(VECTOR_BYTES), aligned(sizeo
 #define PACKED_STEP (PART_COLUMNS + 2 * LANES)
 #define PACKED_COLUMNS_MIN 48 /* narrower rows are not worth a copy */
 #define PART_DIMS 128
-
-INLINED vector load(const scalar *from)
-{
-	return *(const unaligned *)from;
-}
-
-INLINED void store(scalar *to, vector x)
-{
-	*(unaligned *)to = x;
-}
-
-INLINED size_t least(size_t a, size_t b)
-{
-	return a < b ? a : b;
-}
-
-/* Subtracting 0 changes no number, not even -0. */
-INLINED vector spread(scalar x)
-{
-	return x - (vector){0};
-}
-
-INLINED scalar plus_product(scalar sum, scalar a, scalar b)
-{
-#ifdef SINGLE_PRECISION
-	return fmaf(a, b, sum);
-#else
-	return sum + a * b;
-#endif
-}
-
-INLINED vector plus_products(vector sum, vector a, vector b)
-{
-#ifndef SINGLE_PRECISION
-	return sum + a * b;
-#elif defined(KERNELS_AVX2)
-	return _mm256_fmadd_ps(a, b, sum);
-#else
-	return (vector){
-		fmaf(a[0], b[0], sum[0]), fmaf(a[1], b[1], sum[1]), fmaf(a[2], b[2], sum[2]), fmaf(a[3], b[3], sum[3])};
-#endif
-}
-
-/* Exchanges the lanes in which *high is less than *low. */
-INLINED void order(vector *low, vector *high)
-{
-	vector a = *low, b = *high;
-#ifdef KERNELS_AVX2
-	*low = AVX(min)(b, a);
-	*high = AVX(max)(a, b);
-#else
-	mask exchanged = (mask)(b < a) & ((mask)a ^ (mask)b);
-	*low = (vector)((mask)a ^ exchanged);
-	*high = (vector)((mask)b ^ exchanged);
-#endif
-}
+#define STRIP_ROWS_AHEAD 64 /* of a long strip; the processor's own fetches end at each page */
 
 /* --- Strips --- */
 
@@ -639,6 +552,29 @@ static void distances_from(const double *point, const double *const *rows, size_
 	}
 }
 
+INLINED vector load_floats(const float *from)
+{
+#ifdef KERNELS_AVX2
+	return _mm256_cvtps_pd(_mm_loadu_ps(from)); /* gcc would convert two halves */
+#else
+	return __builtin_convertvector(*(const floats *)from, vector);
+#endif
+}
+
+static void distances_from_strip(const double *point, const float *strip, size_t dims, double out[STRIP_WIDTH])
+{
+	vector sums[STRIP_VECTORS] = {};
+	for (size_t k = 0; k < dims; k++) {
+		__builtin_prefetch(strip + least(k + STRIP_ROWS_AHEAD, dims - 1) * STRIP_WIDTH);
+		UNROLLED
+		for (size_t v = 0; v < STRIP_VECTORS; v++) {
+			const vector difference = load_floats(strip + k * STRIP_WIDTH + v * LANES) - point[k];
+			sums[v] += difference * difference;
+		}
+	}
+	memcpy(out, sums, sizeof(sums));
+}
+
 #define DOT_SUMS 4
 
 /* Adds the last terms, from i on, and the four sums. */
@@ -662,6 +598,30 @@ static double dot(const double *a, const double *b, size_t n)
 		}
 	}
 	return finish_dot(sums, a, b, i, n);
+}
+
+INLINED vector magnitude(vector x)
+{
+	return (vector)((mask)x & INT64_MAX);
+}
+
+static double scaled_distance2(const double *x, const double *centre, const double *factors, double rounding, size_t n)
+{
+	vector sums[DOT_SUMS / LANES] = {};
+	size_t i = 0;
+	for (; i + DOT_SUMS <= n; i += DOT_SUMS) {
+		UNROLLED
+		for (size_t k = 0; k < DOT_SUMS; k += LANES) {
+			const vector own = load(x + i + k), offset = own - load(centre + i + k);
+			const mask counts = (mask)(magnitude(offset) > rounding * magnitude(own));
+			sums[k / LANES] += (vector)(counts & (mask)(offset * offset * load(factors + i + k)));
+		}
+	}
+	for (; i < n; i++) {
+		const double offset = x[i] - centre[i];
+		sums[0][0] += fabs(offset) > rounding * fabs(x[i]) ? offset * offset * factors[i] : 0;
+	}
+	return finish_dot(sums, x, x, n, n);
 }
 
 static double add_then_dot(double *to, double factor, const double *from, const double *next, size_t n)
@@ -729,11 +689,7 @@ static void from_floats(double *to, const float *from, size_t n)
 {
 	size_t i = 0;
 	for (; i + LANES <= n; i += LANES) {
-#ifdef KERNELS_AVX2
-		store(to + i, _mm256_cvtps_pd(_mm_loadu_ps(from + i))); /* gcc would convert two halves */
-#else
-		store(to + i, __builtin_convertvector(*(const floats *)(from + i), vector));
-#endif
+		store(to + i, load_floats(from + i));
 	}
 	for (; i < n; i++) {
 		to[i] = from[i];
@@ -774,9 +730,11 @@ const struct PRECISE(kernels) PATH = {
 	.remove_from_strip = remove_from_strip,
 	.distances_of_first = distances_of_first,
 	.distances_from = distances_from,
+	.distances_from_strip = distances_from_strip,
 	.median_of_three = median_of_three,
 	.are_surrounded = are_surrounded,
 	.dot = dot,
+	.scaled_distance2 = scaled_distance2,
 	.add_then_dot = add_then_dot,
 	.to_floats = to_floats,
 	.from_floats = from_floats,

@@ -381,3 +381,44 @@ TEST(rows_surround_numbers)
 {
 	for_all(finds_the_outsider);
 }
+
+static void measures_scaled(struct trial *trial)
+{
+	const size_t n = length(trial, 64);
+	double *x = numbers(trial, n), *centre = numbers(trial, n), *factors = numbers(trial, n), sums[4] = {};
+	x[between(trial, 0, n - 1)] = NAN;
+	for (size_t k = 0; k < n; k++) {
+		const double offset = x[k] - centre[k];
+		if (fabs(offset) > .5 * fabs(x[k])) {
+			sums[k < n - n % 4 ? k % 4 : 0] += offset * offset * factors[k];
+		}
+	}
+	assert_same(trial->path->scaled_distance2(x, centre, factors, .5, n), sums[0] + sums[1] + (sums[2] + sums[3]));
+}
+
+TEST(a_scaled_distance_skips_gaps_and_small_offsets)
+{
+	for_all(measures_scaled);
+}
+
+static void measures_from_strip(struct trial *trial)
+{
+	const size_t dims = length(trial, 64), n = dims * STRIP_WIDTH;
+	const double *point = numbers(trial, dims);
+	float *strip = trial->arrays[trial->n_arrays++] = malloc(n * sizeof(*strip));
+	double distances2[STRIP_WIDTH], sums[STRIP_WIDTH] = {};
+	trial->path->to_floats(strip, numbers(trial, n), n);
+	trial->path->distances_from_strip(point, strip, dims, distances2);
+	for (size_t at = 0; at < n; at++) {
+		const double difference = (double)strip[at] - point[at / STRIP_WIDTH];
+		sums[at % STRIP_WIDTH] += difference * difference;
+	}
+	for (size_t i = 0; i < STRIP_WIDTH; i++) {
+		assert_same(distances2[i], sums[i]);
+	}
+}
+
+TEST(distances_from_a_strip_add_their_columns_in_order)
+{
+	for_all(measures_from_strip);
+}

@@ -53,8 +53,13 @@ struct kernels {
 		const double *const *rows, size_t n, size_t n_first, size_t dims, double *out, size_t stride);
 	/* The same for the distance of each row from one point. */
 	void (*distances_from)(const double *point, const double *const *rows, size_t n, size_t dims, double *out);
+	/* The same for STRIP_WIDTH rows of floats, whose column k is row k of the strip. */
+	void (*distances_from_strip)(const double *point, const float *strip, size_t dims, double out[STRIP_WIDTH]);
 	/* The scalar product, as (s0 + s1) + (s2 + s3). Sum k has the terms k, k + 4, ..., and s0 also the last n mod 4. */
 	double (*dot)(const double *a, const double *b, size_t n);
+	/* The sum of factor (x - centre)^2 over the columns in which |x - centre| > rounding |x|, in the order of `dot`. Columns in
+	 * which x is NaN therefore add nothing. */
+	double (*scaled_distance2)(const double *x, const double *centre, const double *factors, double rounding, size_t n);
 	/* to += factor * from. Then returns dot(next, to), or 0 if `next` is NULL. */
 	double (*add_then_dot)(double *to, double factor, const double *from, const double *next, size_t n);
 	void (*divide)(double *x, size_t n, double divisor);
