@@ -1,7 +1,8 @@
 #include "candidate_predictions.h"
 #include "craft.h"
 
-#include <gsl/gsl_sort.h>
+#include "workloads/steady_rows.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -92,15 +93,10 @@ static uint32_t n_sampled_of(uint32_t n)
 }
 
 /* The order statistics by coordinate: row r holds the r-th smallest value of each. */
-static double *order_statistics(const struct craft_view *view, struct arena *scratch)
+static const double *order_statistics(const struct craft_view *view, struct arena *scratch)
 {
-	size_t dims = view->dims;
-	double *sorted = arena_array(scratch, double, view->n_honest *dims);
-	memcpy(sorted, view->honest, view->n_honest * dims * sizeof(*sorted));
-	for (size_t k = 0; k < dims; k++) {
-		gsl_sort(sorted + k, dims, view->n_honest);
-	}
-	return sorted;
+	return rows_order_statistics(
+		&(struct rows){.n = view->n_honest, .dims = view->dims, .values = view->honest}, scratch);
 }
 
 void candidates_of_rows(const struct craft_view *view, double *rows, void (*try_rows)(void *context), void *context)
@@ -110,17 +106,16 @@ void candidates_of_rows(const struct craft_view *view, double *rows, void (*try_
 	const double *sorted = order_statistics(view, &scratch);
 	for (uint32_t i = n_sampled; i-- > 0;) { /* upward before downward */
 		const double *rank = craft_row(sorted, sample_index(i, n_sampled, n), dims);
-		craft_same(view, rank, rows);
+		memcpy(rows, rank, dims * sizeof(*rows));
 		try_rows(context);
 		if (dims > 1) {
-			craft_same(view, craft_row(view->honest, sample_index(i, n_sampled, n), dims), rows);
+			memcpy(rows, craft_row(view->honest, sample_index(i, n_sampled, n), dims), dims * sizeof(*rows));
 			try_rows(context);
 		}
 		if (i + 1 < n_sampled) {
 			for (uint32_t k = 0; k < dims; k++) {
 				rows[k] = .5 * rank[k] + .5 * rank[dims + k];
 			}
-			craft_same(view, rows, rows);
 			try_rows(context);
 		}
 	}

@@ -11,8 +11,8 @@
  * colluders' predictions are then in rows[0 .. n_faulty * dims). Draws nothing from the view's stream. */
 void candidates_of_attacks(const struct craft_view *view, double *rows, void (*try_rows)(void *context), void *context);
 
-/* The same for the honest rows, the order statistics of each coordinate, and the midpoints between neighbours; all
- * colluders send the same. */
+/* The same for the honest rows, the order statistics of each coordinate, and the midpoints between neighbours. All
+ * colluders send the same, so only the first row is written. */
 void candidates_of_rows(const struct craft_view *view, double *rows, void (*try_rows)(void *context), void *context);
 
 /* The honest numbers (dims is 1) in ascending order, and the midpoints between neighbours. Returns their number, at

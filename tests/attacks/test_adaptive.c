@@ -3,6 +3,7 @@
 #include "attacks/builtin.h"
 #include "add_plugins.h"
 #include "workloads/builtin.h"
+#include "workloads/steady_rows.h"
 
 ADD_PLUGINS(scorer_registry, builtin_scorers);
 ADD_PLUGINS(aggregator_registry, builtin_aggregators);
@@ -311,5 +312,60 @@ TEST(test_adaptive_does_the_most_harm)
 				assert_true(displacement_of(&view, craft(&f, attack, view)) <= most * (1 + ROUNDING));
 			}
 		}
+	}
+}
+
+struct counted_rule {
+	struct plugin_value rule;
+	uint32_t *n_steady;
+};
+
+static bool decide_on(const struct counted_rule *defence, const struct rows *given, double *out, bool *accepted)
+{
+	struct arena scratch = {};
+	memset(accepted, true, given->n * sizeof(*accepted));
+	aggregator_apply(&defence->rule, given, 2, out, &scratch);
+	arena_finish(&scratch);
+	return true;
+}
+
+static bool decide_in_full(
+	const void *context, const double *values, uint32_t n, uint32_t dims, double *out, bool *accepted)
+{
+	return decide_on(context, &(struct rows){.n = n, .dims = dims, .values = values}, out, accepted);
+}
+
+static bool decide_steadily(const void *context, struct steady_rows *steady, double *out, bool *accepted)
+{
+	const struct counted_rule *defence = context;
+	struct arena scratch = {};
+	const struct rows all = steady_rows_all(steady, &scratch);
+	decide_on(defence, &all, out, accepted);
+	arena_finish(&scratch);
+	++*defence->n_steady;
+	return true;
+}
+
+TEST(steady_rows_do_not_change_the_lie)
+{
+	static const char *const names[] = {"median", "krum", "trimmed-mean before=nnm"};
+	enum { N_HONEST = 6, DIMS = 19 };
+	for (size_t r = 0; r < sizeof(names) / sizeof(names[0]); r++) {
+		SCOPED(fixture, f) = {};
+		const struct plugin_value attack = attack_make(&f, "adaptive");
+		double values[(N_HONEST + 2) * DIMS], expected[2 * DIMS];
+		for (size_t k = 0; k < sizeof(values) / sizeof(values[0]); k++) {
+			values[k] = (double)(float)random_normal(&f.stream);
+		}
+		uint32_t n_steady = 0;
+		const struct counted_rule rule = {plugin_make(&f.arena, &aggregator_registry, "%s", names[r]), &n_steady};
+		struct craft_defence defence = {decide_in_full, &rule};
+		struct craft_view view = view_make(&f, values, N_HONEST, 2, DIMS);
+		view.own = values + (size_t)N_HONEST * DIMS;
+		view.defence = &defence;
+		memcpy(expected, craft(&f, attack, view), sizeof(expected));
+		defence.decide_steady = decide_steadily;
+		assert_memory_equal(craft(&f, attack, view), expected, sizeof(expected));
+		assert_true(n_steady > 100);
 	}
 }

@@ -32,6 +32,8 @@ struct rows rows_packed(const struct rows *rows, struct arena *arena);
 /* Zeroed memory for as many numbers as the rows have, all of which the caller will write. */
 double *rows_room(const struct rows *rows, struct arena *arena);
 void *large_room(size_t bytes, struct arena *arena);
+/* Scales the numbers so that the largest absolute value is 1, and returns the divisor. 0: all numbers are 0. */
+double divide_by_largest(double *numbers, size_t n);
 /* The address of each row. */
 const double *const *rows_starts(const struct rows *rows, struct arena *arena);
 
@@ -41,6 +43,8 @@ struct distances {
 	size_t stride;
 };
 struct distances rows_distances(const struct rows *rows, struct arena *scratch);
+/* The squared distance of each row from a point. */
+double *rows_distances_from(const struct rows *rows, const double *point, struct arena *scratch);
 /* For each row, its distances in ascending order, which begin with its own 0. Row i has column i % STRIP_WIDTH of strip
  * i / STRIP_WIDTH, and the strips of n rows follow each other. */
 double *distances_sorted(const struct distances *distances, uint32_t n, struct arena *scratch);

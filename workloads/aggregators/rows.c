@@ -1,5 +1,6 @@
 /* Sums of rows, and distances between them. */
 #include "row_kernels.h"
+#include "steady_choice.h"
 
 #include "base/sort_order.h"
 
@@ -103,8 +104,37 @@ struct distances rows_distances(const struct rows *rows, struct arena *scratch)
 {
 	size_t stride = ((size_t)rows->n + STRIP_WIDTH - 1) / STRIP_WIDTH * STRIP_WIDTH;
 	double *at = arena_array(scratch, double, stride *stride);
-	kernels()->distances_between(rows_starts(rows, scratch), rows->n, rows->dims, at, stride);
+	const struct steady_choice *steady = steady_choice_of(rows, scratch);
+	if (steady != nullptr) {
+		steady_distances(steady, at, stride, scratch);
+	} else {
+		kernels()->distances_between(rows_starts(rows, scratch), rows->n, rows->dims, at, stride);
+	}
 	return (struct distances){at, stride};
+}
+
+double *rows_distances_from(const struct rows *rows, const double *point, struct arena *scratch)
+{
+	double *distances2 = arena_array(scratch, double, rows->n);
+	const struct steady_choice *steady = steady_choice_of(rows, scratch);
+	if (steady != nullptr) {
+		steady_distances_from(steady, point, distances2, scratch);
+	} else {
+		kernels()->distances_from(point, rows_starts(rows, scratch), rows->n, rows->dims, distances2);
+	}
+	return distances2;
+}
+
+double divide_by_largest(double *numbers, size_t n)
+{
+	double largest = 0;
+	for (size_t i = 0; i < n; i++) {
+		largest = fabs(numbers[i]) > largest ? fabs(numbers[i]) : largest;
+	}
+	if (largest > 0) {
+		kernels()->divide(numbers, n, largest);
+	}
+	return largest;
 }
 
 static int by_distance(const void *left, const void *right)

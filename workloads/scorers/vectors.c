@@ -2,21 +2,37 @@
  *
  * The centre is the median of each coordinate, which a minority cannot move beyond the honest vectors. A coordinate that is
  * NaN is a gap, and is left out. Classes have no centre, and are compared for equality. */
+#include "row_kernels.h"
 #include "scorers.h"
 
 #include "sim/real.h"
 #include "workloads/prediction.h"
 #include "workloads/probabilities.h"
+#include "workloads/steady_rows.h"
 
+#include <float.h>
 #include <math.h>
 
-/* Writes the median of each coordinate; NaN: no row has a finite number there. `column` has room for a number of each row. */
-static void find_centre(const struct scoring *given, double *centre, double *column)
+static struct rows rows_of(const struct scoring *given, struct arena *arena)
 {
-	for (uint32_t k = 0; k < given->dims; k++) {
+	if (given->steady != nullptr && given->steady->values == given->predictions) {
+		return steady_rows_all(given->steady, arena);
+	}
+	return (struct rows){.n = given->n, .dims = given->dims, .values = given->predictions};
+}
+
+/* Writes the median of each coordinate; NaN: no row has a finite number there. */
+static void find_centre(const struct rows *rows, double *centre, struct arena *arena)
+{
+	if (rows->n > 0 && (rows->steady != nullptr || kernels()->are_finite(rows->values, (size_t)rows->n * rows->dims))) {
+		rows_median(rows, centre, arena);
+		return;
+	}
+	double *column = arena_array(arena, double, rows->n);
+	for (uint32_t k = 0; k < rows->dims; k++) {
 		uint32_t n = 0;
-		for (uint32_t i = 0; i < given->n; i++) {
-			column[n] = scoring_row(given, i)[k];
+		for (uint32_t i = 0; i < rows->n; i++) {
+			column[n] = row_at(rows, i)[k];
 			n += isfinite(column[n]) != 0;
 		}
 		centre[k] = n > 0 ? median_in_place(column, n) : real_nan();
@@ -57,6 +73,33 @@ static double deviation_of(const struct comparison *sums, uint32_t dims, enum sc
 	}
 	const double lengths = sqrt(sums->length2) * sqrt(sums->centre2);
 	return lengths > 0 ? 1 - sums->product / lengths : 1;
+}
+
+/* The kernels compute the sums that the deviation needs. Only rows with gaps, or near an overflow, need all sums of `compare`. */
+static void find_deviations(
+	const struct rows *rows, const double *centre, enum scored_by by, double *deviations, struct arena *arena)
+{
+	const double *distances2 = by == BY_DISTANCE ? rows_distances_from(rows, centre, arena) : nullptr;
+	const double centre2 = kernels()->dot(centre, centre, rows->dims);
+	for (uint32_t i = 0; i < rows->n; i++) {
+		const double *row = row_at(rows, i);
+		if (i > 0 && row == row_at(rows, i - 1)) {
+			deviations[i] = deviations[i - 1];
+			continue;
+		}
+		struct comparison sums = {.centre2 = centre2, .n = rows->dims};
+		if (distances2 != nullptr) {
+			sums.distance2 = distances2[i];
+		} else {
+			sums.product = kernels()->dot(row, centre, rows->dims);
+			sums.length2 = kernels()->dot(row, row, rows->dims);
+		}
+		/* The squared length is at most twice the sum of the squared distance and the centre's squared length. */
+		if (!(sums.distance2 + sums.length2 + centre2 < DBL_MAX / 4)) {
+			sums = compare(row, centre, rows->dims, false);
+		}
+		deviations[i] = deviation_of(&sums, rows->dims, by);
+	}
 }
 
 static bool is_class(double value)
@@ -104,11 +147,9 @@ struct scoring scoring_of_deviations(const void *settings, const struct scoring 
 		return numbers;
 	}
 	double *centre = arena_array(arena, double, given->dims);
-	find_centre(given, centre, deviations);
-	for (uint32_t i = 0; i < given->n; i++) {
-		const struct comparison sums = compare(scoring_row(given, i), centre, given->dims, false);
-		deviations[i] = deviation_of(&sums, given->dims, (enum scored_by)common->by);
-	}
+	const struct rows rows = rows_of(given, arena);
+	find_centre(&rows, centre, arena);
+	find_deviations(&rows, centre, (enum scored_by)common->by, deviations, arena);
 	return numbers;
 }
 

@@ -9,6 +9,7 @@
 #include "sim/real.h"
 #include "workloads/outside.h"
 #include "workloads/rule_program.h"
+#include "workloads/steady_rows.h"
 
 #include <math.h>
 #include <string.h>
@@ -16,28 +17,45 @@
 #define SLICE_COLUMNS 496 /* a power of 2 would put all rows into the same sets of the cache */
 
 /* The replicas' decision if these rows were all the gradients. Attacks use it to test their lies. */
+static bool decide_on(
+	const struct fl_nodes *training, const uint32_t *speakers, struct rows given, double *out, bool *accepted)
+{
+	struct rule_context rule_context = fltrain_context(training->shared, training->version);
+	struct arena scratch = {0};
+	uint32_t *senders = arena_array(&scratch, uint32_t, given.n);
+	for (uint32_t i = 0; i < given.n; i++) {
+		senders[i] = trainer_at(training->version, speakers[i]);
+	}
+	given.previous = training->version->aggregate;
+	given.senders = senders;
+	given.seed = training->shared->seed;
+	given.round = training->version->number;
+	given.stakes = training->shared->stakes;
+	given.context = &rule_context;
+	const enum rule_call_purpose former = rule_programs_call_for(RULE_PROBE);
+	const bool steps = fltrain_try(training->shared, training->version, &given, out, accepted);
+	rule_programs_call_for(former);
+	arena_finish(&scratch);
+	return steps;
+}
+
 static bool decide(const void *context, uint32_t by, const uint32_t *speakers, const double *confidence,
 	const double *rows, uint32_t n, double *out, bool *accepted)
 {
 	const struct fl_nodes *training = context;
-	struct rule_context rule_context = fltrain_context(training->shared, training->version);
-	struct arena scratch = {0};
-	uint32_t *senders = arena_array(&scratch, uint32_t, n);
-	for (uint32_t i = 0; i < n; i++) {
-		senders[i] = trainer_at(training->version, speakers[i]);
+	const struct rows given = {.n = n, .dims = training->shared->n_numbers, .values = rows};
+	return decide_on(training, speakers, given, out, accepted);
+}
+
+static bool decide_steady(
+	const void *context, const uint32_t *speakers, struct steady_rows *rows, double *out, bool *accepted)
+{
+	const struct fl_nodes *training = context;
+	if (fltrain_screens(training->shared)) {
+		steady_rows_fill(rows); /* scorers and committees take the rows one after the other */
 	}
-	const struct rows given = {.n = n,
-		.dims = training->shared->n_numbers,
-		.values = rows,
-		.previous = training->version->aggregate,
-		.senders = senders,
-		.seed = training->shared->seed,
-		.round = training->version->number,
-		.stakes = training->shared->stakes,
-		.context = &rule_context};
-	const enum rule_call_purpose former = rule_programs_call_for(RULE_PROBE);
-	const bool steps = fltrain_try(training->shared, training->version, &given, out, accepted);
-	rule_programs_call_for(former);
+	struct arena scratch = {};
+	const bool steps = decide_on(training, speakers, steady_rows_all(rows, &scratch), out, accepted);
 	arena_finish(&scratch);
 	return steps;
 }
@@ -210,6 +228,7 @@ void nodes_compute_gradients(struct outside *outside, struct fl_nodes *training,
 		.confidence = training->confidence,
 		.attacked = training->attacked,
 		.decide = decide,
+		.decide_steady = decide_steady,
 		.context = training,
 		.training = &view,
 	};
