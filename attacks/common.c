@@ -3,6 +3,7 @@
 #include "attacks/client_ranks.h"
 #include "call_craft.h"
 #include "base/for_python.h"
+#include "base/kernels.h"
 #include "base/param_refuse.h"
 
 #include <inttypes.h>
@@ -299,13 +300,13 @@ bool attack_rows(const struct plugin_value *value, const struct craft_view *view
 	} else {
 		rewrite_rows(attack, value->settings, view, out);
 	}
-	limit_rows(value->settings, view, out);
-	for (size_t i = 0; i < (size_t)view->n_faulty * view->dims; i++) {
-		if (!isfinite(out[i])) {
-			snprintf(error, 256, "attack %s gives a value that is not finite: its parameters or the rows are too large",
-				attack->plugin.name);
-			return false;
-		}
+	if (has_limits(value->settings)) {
+		limit_rows(value->settings, view, out);
+	}
+	if (!kernels()->are_finite(out, (size_t)view->n_faulty * view->dims)) {
+		snprintf(error, 256, "attack %s gives a value that is not finite: its parameters or the rows are too large",
+			attack->plugin.name);
+		return false;
 	}
 	return true;
 }

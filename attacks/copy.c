@@ -13,6 +13,7 @@
  * Source: the problem, for federated learning: [lin2019]. */
 #include "common.h"
 #include "precise_craft.h"
+#include "base/kernels.h"
 #include "base/sums.h"
 
 #include <math.h>
@@ -58,17 +59,13 @@ static void normalise(double *row, uint32_t dims)
 }
 
 /* A step of the power method with the covariance of this item's rows. Earlier items keep their share of the direction. */
-static void turn_direction(struct warmup *learned, const struct craft_view *view, double *turned)
+static void turn_direction(struct warmup *learned, const struct craft_view *view, double *turned, double *offset)
 {
 	uint32_t dims = view->dims;
-	double centre = sum_of_products(learned->mean, learned->direction, dims);
 	memset(turned, 0, dims * sizeof(*turned));
 	for (uint32_t i = 0; i < view->n_honest; i++) {
-		const double *row = craft_row(view->honest, i, dims);
-		double along = sum_of_products(row, learned->direction, dims) - centre;
-		for (uint32_t k = 0; k < dims; k++) {
-			turned[k] += along * (row[k] - learned->mean[k]);
-		}
+		kernels()->add_multiple(offset, craft_row(view->honest, i, dims), -1, learned->mean, dims);
+		kernels()->add_multiple(turned, turned, kernels()->dot(offset, learned->direction, dims), offset, dims);
 	}
 	normalise(turned, dims);
 	for (uint32_t k = 0; k < dims; k++) {
@@ -92,8 +89,9 @@ static void warm_up(struct warmup *learned, const struct craft_view *view, struc
 			learned->direction[k] = farthest[k] - room[k];
 		}
 	}
+	double *offset = arena_array(scratch, double, dims);
 	for (int step = 0; step < (first ? POWER_STEPS : 1); step++) {
-		turn_direction(learned, view, room);
+		turn_direction(learned, view, room, offset);
 	}
 	for (uint32_t i = 0; i < view->n_honest; i++) {
 		double *sum = learned->sums + (size_t)i * dims;

@@ -106,14 +106,14 @@ double craft_length2(const scalar *row, uint32_t dims)
 	return sum;
 }
 
-uint32_t craft_farthest(const struct craft_view *view, const scalar *row)
+enum { AT_ONCE = 16 };
+
+void PRECISE(craft_distances2)(
+	const struct craft_view *view, const scalar *row, uint32_t first, uint32_t end, double *distances2)
 {
-	enum { AT_ONCE = 16 };
-	uint32_t at = 0;
-	double most = -1, distances2[AT_ONCE];
 	const scalar *starts[AT_ONCE];
-	for (uint32_t first = 0, n; first < view->n_honest; first += n) {
-		for (n = 0; n < AT_ONCE && first + n < view->n_honest; n++) {
+	for (uint32_t n; first < end; first += n, distances2 += n) {
+		for (n = 0; n < AT_ONCE && first + n < end; n++) {
 			starts[n] = craft_row(view->honest, first + n, view->dims);
 		}
 #ifdef SINGLE_PRECISION
@@ -123,6 +123,16 @@ uint32_t craft_farthest(const struct craft_view *view, const scalar *row)
 #else
 		kernels()->distances_from(row, starts, n, view->dims, distances2);
 #endif
+	}
+}
+
+uint32_t craft_farthest(const struct craft_view *view, const scalar *row)
+{
+	uint32_t at = 0;
+	double most = -1, distances2[AT_ONCE];
+	for (uint32_t first = 0, n; first < view->n_honest; first += n) {
+		n = view->n_honest - first < AT_ONCE ? view->n_honest - first : AT_ONCE;
+		PRECISE(craft_distances2)(view, row, first, first + n, distances2);
 		for (uint32_t i = 0; i < n; i++) {
 			if (distances2[i] > most) {
 				most = distances2[i];

@@ -17,6 +17,9 @@
  * conditions hold on an interval that begins at 0, since they bound convex functions of gamma. The result is
  * therefore the largest gamma. Floats need only 30 halvings.
  *
+ * The squared distance from each honest row is a parabola in gamma, which two passes over the rows determine. The oracle
+ * therefore reads the rows again only where the parabolas come so near to the bound that rounding may decide.
+ *
  * Departs from the paper's code, which begins at 50 and stops at a step of 1e-5, in the data's unit: here the
  * result scales with the data.
  *
@@ -24,9 +27,15 @@
 #include "common.h"
 #include "precise_craft.h"
 
+#include "base/kernels.h"
+
+#include <float.h>
 #include <math.h>
 
 #define HALVINGS (IS_SINGLE ? 30 : 60)
+#define EPSILON (IS_SINGLE ? (double)FLT_EPSILON : DBL_EPSILON)
+#define ROUNDINGS 32   /* the usual error of a parabola; a larger one only changes the last digits of gamma */
+#define GROUP_ROWS 128 /* the distances between two such groups of rows are in memory at once */
 
 enum perturbation { PERTURBATION_STD, PERTURBATION_UNIT, PERTURBATION_SIGN };
 enum { DIRECTION_DOWN, DIRECTION_UP };
@@ -36,8 +45,8 @@ struct attack_gamma {
 	int perturbation, direction;
 };
 
-/* The oracle: does the condition hold for this row? */
-typedef bool holds_fn(const struct craft_view *view, const scalar *row, double bound);
+/* What a condition bounds, from the n squared distances between a row and the honest rows. */
+typedef double measure_fn(const double *distances2, uint32_t n);
 
 static void perturbation_make(
 	const struct attack_gamma *attack, const struct craft_view *view, const scalar *mean, scalar *p)
@@ -59,10 +68,58 @@ static void perturbation_make(
 	}
 }
 
-/* max_i ||x_i - row|| over the honest rows. */
-static double farthest(const struct craft_view *view, const scalar *row)
+static void find_distances2(const struct craft_view *view, const scalar *row, double *distances2)
 {
-	return sqrt(craft_distance2(craft_row(view->honest, craft_farthest(view, row), view->dims), row, view->dims));
+	PRECISE(craft_distances2)(view, row, 0, view->n_honest, distances2);
+}
+
+/* max_i ||x_i - row|| */
+static double farthest(const double *distances2, uint32_t n)
+{
+	double most = 0;
+	for (uint32_t i = 0; i < n; i++) {
+		most = distances2[i] > most ? distances2[i] : most;
+	}
+	return sqrt(most);
+}
+
+static double distance2_sum(const double *distances2, uint32_t n)
+{
+	double sum = 0;
+	for (uint32_t i = 0; i < n; i++) {
+		sum += distances2[i];
+	}
+	return sum;
+}
+
+/* The largest distance within or between the groups of honest rows that begin at `first` and `second`. The kernel of floats
+ * would overflow for rows that craft_distance2 can measure. */
+static double diameter_of_groups(const struct craft_view *view, uint32_t first, uint32_t second)
+{
+	const scalar *rows[2 * GROUP_ROWS];
+	uint32_t n = 0;
+	for (uint32_t i = first; i < view->n_honest && i < second + GROUP_ROWS; i++) {
+		if (i < first + GROUP_ROWS || i >= second) {
+			rows[n++] = craft_row(view->honest, i, view->dims);
+		}
+	}
+	struct arena scratch = {};
+	const uint32_t stride = (n + 3) / 4 * 4;
+	double *distances2 = arena_array(&scratch, double, ((size_t)stride * stride)), most = 0;
+#ifdef SINGLE_PRECISION
+	for (uint32_t i = 0; i < n; i++) {
+		for (uint32_t k = 0; k < i; k++) {
+			distances2[i * stride + k] = craft_distance2(rows[i], rows[k], view->dims);
+		}
+	}
+#else
+	kernels()->distances_between(rows, n, view->dims, distances2, stride);
+#endif
+	for (uint32_t i = 0; i < n; i++) {
+		most = fmax(most, farthest(distances2 + (size_t)i * stride, i));
+	}
+	arena_finish(&scratch);
+	return most;
 }
 
 /* max_ij ||x_i - x_j||; for single numbers, the range. */
@@ -74,36 +131,23 @@ static double diameter(const struct craft_view *view)
 		craft_range(view, &min, &max);
 		return max - min;
 	}
-	for (uint32_t i = 0; i < view->n_honest; i++) {
-		most = fmax(most, farthest(view, craft_row(view->honest, i, view->dims)));
+	for (uint32_t first = 0; first == 0 || first + GROUP_ROWS < view->n_honest; first += GROUP_ROWS) {
+		uint32_t second = first + GROUP_ROWS;
+		do {
+			most = fmax(most, diameter_of_groups(view, first, second));
+			second += GROUP_ROWS;
+		} while (second < view->n_honest);
 	}
 	return most;
 }
 
-static bool max_holds(const struct craft_view *view, const scalar *row, double bound)
-{
-	return farthest(view, row) <= bound;
-}
-
-static double distance2_sum(const struct craft_view *view, const scalar *row)
-{
-	double sum = 0;
-	for (uint32_t i = 0; i < view->n_honest; i++) {
-		sum += craft_distance2(craft_row(view->honest, i, view->dims), row, view->dims);
-	}
-	return sum;
-}
-
-static bool sum_holds(const struct craft_view *view, const scalar *row, double bound)
-{
-	return distance2_sum(view, row) <= bound;
-}
-
 /* The row farthest from the mean has the largest sum, because sum_j ||x_i - x_j||^2 is n ||x_i - mean||^2
  * plus a constant. */
-static double distance2_sum_max(const struct craft_view *view, const scalar *mean)
+static double distance2_sum_max(const struct craft_view *view, const scalar *mean, struct arena *scratch)
 {
-	return distance2_sum(view, craft_row(view->honest, craft_farthest(view, mean), view->dims));
+	double *distances2 = arena_array(scratch, double, view->n_honest);
+	find_distances2(view, craft_row(view->honest, craft_farthest(view, mean), view->dims), distances2);
+	return distance2_sum(distances2, view->n_honest);
 }
 
 static void step(const scalar *mean, const scalar *p, double gamma, uint32_t dims, scalar *row)
@@ -113,22 +157,66 @@ static void step(const scalar *mean, const scalar *p, double gamma, uint32_t dim
 	}
 }
 
+/* The rows mean + gamma * p, up to the distance `reach` from the mean. */
+struct ray {
+	const struct craft_view *view;
+	const scalar *mean, *p;
+	double reach, gamma_max;
+	double *at_mean, *at_reach; /* the squared distances from the honest rows */
+	double rounding;            /* the relative error of a measure that is computed from these */
+	scalar *row;                /* scratch */
+	double *distances2;         /* scratch */
+};
+
+/* The oracle: does the condition hold for this gamma? */
+static bool holds(const struct ray *ray, measure_fn *measure, double bound, double gamma)
+{
+	const struct craft_view *view = ray->view;
+	const double share = gamma / ray->gamma_max, bend = share * (1 - share) * ray->reach * ray->reach;
+	for (uint32_t i = 0; i < view->n_honest; i++) {
+		ray->distances2[i] = (1 - share) * ray->at_mean[i] + share * ray->at_reach[i] - bend;
+	}
+	const double estimate = measure(ray->distances2, view->n_honest);
+	const bool is_known = isnormal(bend) && isfinite(estimate);
+	if (is_known && fabs(estimate - bound) > ray->rounding * bound) {
+		return estimate <= bound;
+	}
+	step(ray->mean, ray->p, gamma, view->dims, ray->row);
+	if (is_known && measure == farthest) { /* only the rows near the bound can decide */
+		for (uint32_t i = 0; i < view->n_honest; i++) {
+			if (sqrt(ray->distances2[i]) >= bound - ray->rounding * bound) {
+				ray->distances2[i] = craft_distance2(craft_row(view->honest, i, view->dims), ray->row, view->dims);
+			}
+		}
+	} else {
+		find_distances2(view, ray->row, ray->distances2);
+	}
+	return measure(ray->distances2, view->n_honest) <= bound;
+}
+
 /* Writes mean + gamma * p for the largest gamma that satisfies the condition. */
-static void gamma_craft(const struct attack_gamma *attack, const struct craft_view *view, holds_fn *holds,
+static void gamma_craft(const struct attack_gamma *attack, const struct craft_view *view, measure_fn *measure,
 	const scalar *mean, double bound, double reach, scalar *out)
 {
 	struct arena scratch = {0};
 	uint32_t dims = view->dims;
-	scalar *p = arena_array(&scratch, scalar, dims), *row = arena_array(&scratch, scalar, dims);
+	scalar *p = arena_array(&scratch, scalar, dims);
 	perturbation_make(attack, view, mean, p);
 	double length = sqrt(craft_length2(p, dims));
 	double gamma = 0;
 	if (length > 0 && isfinite(reach / length)) {
-		double half = reach / length;
-		for (int i = 0; i < HALVINGS; i++) {
-			half /= 2;
-			step(mean, p, gamma + half, dims, row);
-			gamma = holds(view, row, bound) ? gamma + half : gamma;
+		/* Errors come from the sums, and from rounding the row itself. */
+		const double n_errors = 1 + sqrt(craft_length2(mean, dims)) / reach;
+		const struct ray ray = {view, mean, p, reach, reach / length,
+			.at_mean = arena_array(&scratch, double, view->n_honest),
+			.at_reach = arena_array(&scratch, double, view->n_honest), .rounding = ROUNDINGS * n_errors * EPSILON,
+			.row = arena_array(&scratch, scalar, dims), .distances2 = arena_array(&scratch, double, view->n_honest)};
+		find_distances2(view, mean, ray.at_mean);
+		step(mean, p, ray.gamma_max, dims, ray.row);
+		find_distances2(view, ray.row, ray.at_reach);
+		double half = ray.gamma_max / 2;
+		for (int i = 0; i < HALVINGS && gamma + half != gamma; i++, half /= 2) {
+			gamma = holds(&ray, measure, bound, gamma + half) ? gamma + half : gamma;
 		}
 	}
 	step(mean, p, gamma, dims, out);
@@ -144,7 +232,7 @@ void PRECISE(min_max_craft)(const void *settings, const struct craft_view *view,
 	double bound = diameter(view);
 	/* The distance to the farthest row is at least the distance to the mean. No row at this distance
 	 * satisfies the condition. */
-	gamma_craft(settings, view, max_holds, mean, bound, bound, out);
+	gamma_craft(settings, view, farthest, mean, bound, bound, out);
 	arena_finish(&scratch);
 }
 
@@ -153,10 +241,10 @@ void PRECISE(min_sum_craft)(const void *settings, const struct craft_view *view,
 	struct arena scratch = {0};
 	scalar *mean = arena_array(&scratch, scalar, view->dims);
 	craft_mean(view, mean);
-	double bound = distance2_sum_max(view, mean);
+	double bound = distance2_sum_max(view, mean, &scratch);
 	/* The sum is at least n times the square of the distance from the mean. */
 	double reach = 2 * sqrt(bound / view->n_honest);
-	gamma_craft(settings, view, sum_holds, mean, bound, reach, out);
+	gamma_craft(settings, view, distance2_sum, mean, bound, reach, out);
 	arena_finish(&scratch);
 }
 

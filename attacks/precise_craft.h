@@ -19,6 +19,12 @@ craft_fn alie_craft, inner_product_craft, mimic_craft, min_max_craft, min_sum_cr
 craft_single_fn alie_craft_single, inner_product_craft_single, mimic_craft_single, min_max_craft_single,
 	min_sum_craft_single;
 
+/* Writes the squared distances between a row and the honest rows first .. end - 1, with the bits of craft_distance2. */
+void craft_distances2(
+	const struct craft_view *view, const double *row, uint32_t first, uint32_t end, double *distances2);
+void craft_distances2_single(
+	const struct craft_view_single *view, const float *row, uint32_t first, uint32_t end, double *distances2);
+
 #ifdef SINGLE_PRECISION
 #define craft_view craft_view_single
 #define craft_row(rows, i, dims) ((rows)[i])

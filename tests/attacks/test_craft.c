@@ -296,3 +296,21 @@ TEST(test_what_rows_cannot_give)
 		assert_non_null(strstr(error, names[i]));
 	}
 }
+
+/* The two most distant rows lie in any of the groups whose distances are computed together. */
+TEST(min_max_finds_the_diameter_of_many_rows)
+{
+	enum { N_HONEST = 300 };
+	static const size_t pairs[][2] = {{3, 100}, {5, 299}, {130, 260}, {257, 298}, {127, 128}};
+	for (size_t p = 0; p < sizeof(pairs) / sizeof(pairs[0]); p++) {
+		SCOPED(fixture, f) = {};
+		double honest[N_HONEST][2] = {};
+		honest[pairs[p][0]][0] = 3;
+		honest[pairs[p][1]][0] = -3;
+		honest[50][1] = 1;
+		const double *lie = craft(
+			&f, attack_make(&f, "min-max perturbation=sign"), view_make(&f, *honest, N_HONEST, 1, 2));
+		assert_near(lie[0], 0, 0);
+		assert_near(lie[1], -5, 1e-14); /* 6 from the row at 1, and only sqrt(34) from the pair */
+	}
+}
