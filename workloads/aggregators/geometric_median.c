@@ -10,9 +10,9 @@
  * rows. If there are more columns than rows, the search works in the subspace that the rows span.
  *
  * Sources: [vardi2000], eq. 2.6 (the step from a row); Nocedal, Wright, Numerical Optimization, 2006, algorithm 7.1
- * (inexact Newton); Giraud, Langou, Rozloznik, van den Eshof, Rounding error analysis of the classical Gram-Schmidt
- * orthogonalization process, Numerische Mathematik 101, 2005 (two passes are enough). */
+ * (inexact Newton). */
 #include "row_kernels.h"
+#include "row_span.h"
 
 #include <float.h>
 #include <math.h>
@@ -21,8 +21,10 @@
 #define NEWTON_STEPS_MAX 200
 #define CONJUGATE_STEPS_MAX 200
 #define LINE_STEPS_MAX 60
-/* The basis of the span costs one pass over the rows for each row. */
-#define SPANNED_ROWS_MAX 128
+/* The span costs as much as the whole search once there are about this many rows. */
+#define SPANNED_ROWS_MAX 512
+/* The span's origin may be this many times as far from the median as the nearest row. Errors grow with the square. */
+#define ORIGIN_RATIO_MAX 16
 /* The largest pull for each row that may be a rounding error. */
 #define PULL_ROUNDING 1e-14
 /* The same for the distance from a row, relative to its coordinates. */
@@ -216,56 +218,52 @@ static void find(struct search *search, double *point)
 	}
 }
 
-/* The rows in coordinates of the subspace that they span, at most n, by the Gram-Schmidt process in two passes.
- * The basis takes the place of the rows that are done. One pass over a row removes an axis and measures the next.
- * Equal rows, which are adjacent, get equal coordinates, so that they count together in the test of a row. */
-static void span(const struct rows *rows, double *offsets, double *out, struct arena *scratch)
+/* Searches among these rows, beginning at `point`. False: `point` is the median already. */
+static bool search_from(struct search *search, const struct rows *points, double *point, struct arena *scratch)
 {
-	const uint32_t n = rows->n, dims = rows->dims;
-	double *basis = offsets;
-	const double *zero = arena_array(scratch, double, dims);
-	uint32_t n_basis = 0;
-	for (uint32_t i = 0; i < n; i++) {
-		double *row = offsets + (size_t)i * dims, *coordinates = out + (size_t)i * n;
-		if (i > 0 && memcmp(row_at(rows, i), row_at(rows, i - 1), dims * sizeof(*row)) == 0) {
-			memcpy(coordinates, coordinates - n, n * sizeof(*coordinates));
-			continue;
-		}
-		double part = n_basis > 0 ? dot(basis, row, dims) : 0;
-		for (uint32_t step = 0; step < 2 * n_basis; step++) {
-			uint32_t b = step % n_basis;
-			const double *next = step + 1 < 2 * n_basis ? basis + (size_t)((b + 1) % n_basis) * dims : NULL;
-			coordinates[b] += part;
-			part = kernels()->add_then_dot(row, -part, basis + (size_t)b * dims, next, dims);
-		}
-		double left = row_direction(zero, row, dims, basis + (size_t)n_basis * dims);
-		/* A smaller rest is a rounding error, which need not be orthogonal to the basis. */
-		if (left > DBL_EPSILON * largest_of(coordinates, n_basis)) {
-			coordinates[n_basis++] = left;
+	const uint32_t n = points->n, dims = points->dims;
+	*search = (struct search){.n = n,
+		.dims = dims,
+		.points = points->values,
+		.tried = arena_array(scratch, bool, n),
+		.distances = arena_array(scratch, double, n),
+		.units = arena_array(scratch, double, ((size_t)n * dims))};
+	double **vectors[] = {
+		&search->pull, &search->step, &search->residual, &search->along, &search->image, &search->trial};
+	for (size_t i = 0; i < sizeof(vectors) / sizeof(vectors[0]); i++) {
+		*vectors[i] = arena_array(scratch, double, dims);
+	}
+	feel(search, point);
+	if (is_answer(search)) {
+		return false;
+	}
+	find(search, point);
+	return true;
+}
+
+/* The coordinates in the span are precise only relative to the distances from its origin, which is a row. If another row turns
+ * out to be much nearer to the median, the search is therefore repeated from there. */
+static void search_in_span(struct search *search, const struct rows *rows, struct arena *scratch)
+{
+	bool *was_origin = arena_array(scratch, bool, rows->n);
+	for (uint32_t origin = rows->n / 2; !was_origin[origin]; origin = search->nearest) {
+		was_origin[origin] = true;
+		const struct rows points = rows_in_span(rows, row_at(rows, origin), scratch);
+		double *point = arena_array(scratch, double, points.dims);
+		rows_median(&points, point, scratch);
+		search_from(search, &points, point, scratch);
+		if (search->distances[origin] <= ORIGIN_RATIO_MAX * search->distances[search->nearest]) {
+			return;
 		}
 	}
 }
 
-/* The rows minus `centre`, scaled so that neither differences nor lengths overflow. The scale does not matter
- * elsewhere, since only directions and pulls are squared. */
-static double *offsets_of(const struct rows *rows, const double *centre, struct arena *scratch)
-{
-	double *offsets = rows_room(rows, scratch);
-	for (uint32_t i = 0; i < rows->n; i++) {
-		const double *row = row_at(rows, i);
-		double *offset = offsets + (size_t)i * rows->dims;
-		for (uint32_t k = 0; k < rows->dims; k++) {
-			offset[k] = row[k] * 0x1p-24 - centre[k] * 0x1p-24;
-		}
-	}
-	return offsets;
-}
-
-/* Limits a value to the range of column k. fmin and fmax would leave the sign of a zero to the compiler. */
+/* Limits a value to the range of column k, which a few rows usually show to contain it. fmin and fmax would leave the sign of
+ * a zero to the compiler. */
 static double within_column(const struct rows *rows, uint32_t k, double value)
 {
 	double low = INFINITY, high = -INFINITY;
-	for (uint32_t i = 0; i < rows->n; i++) {
+	for (uint32_t i = 0; i < rows->n && !(low <= value && value <= high); i++) {
 		double own = row_at(rows, i)[k];
 		low = own < low ? own : low;
 		high = own > high ? own : high;
@@ -276,18 +274,16 @@ static double within_column(const struct rows *rows, uint32_t k, double value)
 
 /* Weiszfeld's step on the original rows. Where the pull is 0, a point is the mean of the rows weighted by 1/distance.
  * The result stays within each column's range in spite of rounding. */
-static void weigh(const struct search *search, const struct rows *rows, double *out)
+static void weigh(const struct search *search, const struct rows *rows, double *out, struct arena *scratch)
 {
-	double weights = 0, nearest = search->distances[search->nearest];
+	double *weights = arena_array(scratch, double, rows->n), total = 0;
 	for (uint32_t i = 0; i < rows->n; i++) {
-		weights += nearest / search->distances[i];
+		weights[i] = search->distances[search->nearest] / search->distances[i];
+		total += weights[i];
 	}
-	memset(out, 0, rows->dims * sizeof(*out));
-	for (uint32_t i = 0; i < rows->n; i++) {
-		add(out, nearest / search->distances[i] / weights / 2, row_at(rows, i), rows->dims);
-	}
+	rows_weighted(rows, weights, total, out);
 	for (uint32_t k = 0; k < rows->dims; k++) {
-		out[k] = within_column(rows, k, 2 * out[k]);
+		out[k] = within_column(rows, k, out[k]);
 	}
 }
 
@@ -324,36 +320,23 @@ static void geometric_median_aggregate(
 		smoothed_steps(own, rows, out, scratch);
 		return;
 	}
-	rows_median(rows, out, scratch);
-	if (rows->dims == 1) {
-		return;
+	struct search search = {};
+	if (rows->n < rows->dims && rows->n <= SPANNED_ROWS_MAX) {
+		search_in_span(&search, rows, scratch);
+	} else {
+		rows_median(rows, out, scratch);
+		if (rows->dims == 1) {
+			return;
+		}
+		const struct rows offsets = rows_offsets(rows, out, scratch);
+		if (!search_from(&search, &offsets, arena_array(scratch, double, rows->dims), scratch)) {
+			return;
+		}
 	}
-	uint32_t n = rows->n;
-	double *offsets = offsets_of(rows, out, scratch);
-	struct search search = {.n = n, .dims = rows->dims, .points = offsets};
-	if (n < rows->dims && n <= SPANNED_ROWS_MAX) {
-		double *coordinates = arena_array(scratch, double, (size_t)n *n);
-		span(rows, offsets, coordinates, scratch);
-		search.dims = n;
-		search.points = coordinates;
-	}
-	search.tried = arena_array(scratch, bool, n);
-	search.distances = arena_array(scratch, double, n);
-	search.units = arena_array(scratch, double, (size_t)n *search.dims);
-	double **vectors[] = {&search.pull, &search.step, &search.residual, &search.along, &search.image, &search.trial};
-	for (size_t i = 0; i < sizeof(vectors) / sizeof(vectors[0]); i++) {
-		*vectors[i] = arena_array(scratch, double, search.dims);
-	}
-	double *point = arena_array(scratch, double, search.dims);
-	feel(&search, point);
-	if (is_answer(&search)) {
-		return;
-	}
-	find(&search, point);
 	if (search.n_here > 0) {
 		memcpy(out, row_at(rows, search.nearest), rows->dims * sizeof(*out));
 	} else {
-		weigh(&search, rows, out);
+		weigh(&search, rows, out, scratch);
 	}
 }
 
