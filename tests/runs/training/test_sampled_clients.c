@@ -233,3 +233,14 @@ TEST(a_lone_server_reuses_its_memory_although_no_time_passes)
 			POISONED_FOR_GOOD ? 2000 : 50),
 		"completed", "rounds = 150, simulated_s = 0");
 }
+
+/* The sums of the nine clients take 2 MB in each round. */
+TEST(the_memory_of_an_aggregator_is_reused)
+{
+	assert_run(
+		run_text(SERVER
+			"workload: {kind: fltrain, model: mlp, hidden: 400, population: 9, cohort: 3, minibatch: 1, test_rows: 1, rounds: 50, server: plain}\n"
+			"aggregator: foolsgold\nstop: {memory: %d MB}\n",
+			60),
+		"completed", "rounds = 50");
+}

@@ -140,7 +140,7 @@ static void release_models(const struct outside *outside, struct fl_nodes *train
 			at = &held->next;
 		} else {
 			*at = held->next;
-			give(outside, at_once, shared->steps, held->numbers);
+			give(outside, at_once, held->source, held->numbers);
 		}
 	}
 }
