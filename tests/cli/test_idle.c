@@ -224,8 +224,8 @@ TEST(parts_that_slow_a_training)
 #define LARGE "validators: 16\nprotocol: raft\nworkload: {kind: fltrain, model: mlp, hidden: 2000"
 	expect(
 		"printf '" LARGE
-		"}\nattacks: [{kind: adaptive, count: 2}]\naggregator: crh\nrewards: proportional\n' >s.yaml; $SYNOD check s.yaml -q 2>out && "
-		"grep 'adaptive. is slow.* 39[0-9][0-9] minutes.*search: quick' out && grep 'crh. is slow' out && grep 'proportional. is slow' out && ! grep evaluate_every out",
+		"}\nattacks: [{kind: adaptive, count: 2}]\naggregator: phocas.lua\nrewards: proportional\n' >s.yaml; cp $SOURCE/scenarios/lua/phocas.lua .; $SYNOD check s.yaml -q 2>out && "
+		"grep 'adaptive. is slow.* 39[0-9][0-9] minutes.*search: quick' out && grep 'aggregator.* is slow' out && grep 'proportional. is slow' out && ! grep evaluate_every out",
 		0, NULL);
 	expect("printf '" LARGE
 		   ", test_rows: 1500}\n' >s.yaml; $SYNOD check s.yaml -q 2>&1 | grep 'is slow.*evaluate_every'",
@@ -235,7 +235,7 @@ TEST(parts_that_slow_a_training)
 		"printf 'validators: 5\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: adaptive, count: 1}]\n' >s.yaml; $SYNOD check s.yaml -q 2>out && ! grep 'is slow' out",
 		0, NULL);
 	expect("$SYNOD check s.yaml -q --set aggregator=geometric-median 2>out && ! grep 'is slow' out", 0, NULL);
-	expect("$SYNOD check s.yaml -q --set aggregator=crh 2>&1 | grep 'adaptive. is slow'", 0, NULL);
+	expect("$SYNOD check s.yaml -q --set aggregator=phocas.lua 2>&1 | grep 'adaptive. is slow'", 0, NULL);
 }
 
 static void only_first_says(const char *command, const char *other_setting, const char *words)

@@ -9,13 +9,13 @@
 #define DIMS_MAX 4
 #define N_MAX 16
 
-/* The r-th of all rules that are no scripts, need no trusted row and contain no others, or NULL. */
+/* The r-th of all rules that are no scripts, need no context or trusted row, and contain no others, or NULL. */
 static inline const char *rule_name(size_t r)
 {
 	const struct plugin *const *rule = aggregator_registry.plugins;
 	for (; *rule != NULL; rule++) {
-		const bool needs_table = (*rule)->facts != NULL && strstr((*rule)->facts, "needs a table") != NULL;
-		if ((*rule)->self == 0 && !needs_table && param_find((*rule)->params, "trusted") == NULL &&
+		const bool uses_context = ((const struct aggregator *)(const void *)*rule)->uses_context;
+		if ((*rule)->self == 0 && !uses_context && param_find((*rule)->params, "trusted") == NULL &&
 			param_find((*rule)->params, "within") == NULL && r-- == 0) {
 			return (*rule)->name;
 		}

@@ -3,6 +3,7 @@ names = [
   'aggregators',
   'aggregators_bits',
   'aggregators_chosen',
+  'aggregators_long',
   'aggregators_proved',
   'anomalies',
   'application',
