@@ -75,6 +75,7 @@ static struct {
 	{"layer", "workloads/include/synod/membership.h", "includes synod/module.h only in a module"},
 	{"layer", "attacks/include/synod/attack.h", "includes synod/module.h only in a module"},
 	{"layer", "studies/explore/attempt.c", "the search reads the inner state of a run"},
+	{"guard", "base/row_products_path.h", "is included once for each path of the kernel"},
 	{"raw runs", "analysis/summary/summary_cells.c", "reads the verdicts of stored runs, before its pivot exists"},
 	{"raw runs", "analysis/figures/figure_job.c", "reads the values that the pivots of a figure then measure"},
 	{"raw runs", "analysis/figures/kinds/latency_cdf.c",

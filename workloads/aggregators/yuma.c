@@ -1,7 +1,7 @@
 /* `yuma`: Bittensor's original Yuma consensus. A row has a validator's weights for the servers, and the decision is the
  * servers' incentives. The reward rule, scenarios/lua/yuma.lua, finds the same incentives on its way to the dividends.
  *
- * Source: github.com/opentensor/subtensor, docs/consensus.md and run_epoch.rs, June 2026. */
+ * Source: the documentation of the consensus and run_epoch.rs in github.com/opentensor/subtensor, June 2026. */
 #include "sender_memory.h"
 
 #include "workloads/rule_context.h"
