@@ -1,5 +1,6 @@
 /* `lua`: an attack of the user on predictions. Its script has a function `lie(honest, own)` for numbers, or
  * `lie_vectors(honest, own)` for whole vectors. Both may have a third parameter `context`. */
+#include "base/added_facts.h"
 #include "common.h"
 #include "craft.h"
 
@@ -167,15 +168,6 @@ static void lua_craft(const void *settings, const struct craft_view *view, doubl
 	}
 }
 
-static void add_fact(struct plugin *plugin, const char *phrase, struct arena *arena)
-{
-	const char *declared = plugin->facts == NULL ? "" : plugin->facts;
-	const size_t size = strlen(phrase) + strlen(declared) + sizeof(", ");
-	char *facts = arena_alloc(arena, size);
-	snprintf(facts, size, "%s, %s", phrase, declared);
-	plugin->facts = facts;
-}
-
 static const struct plugin *from_file(
 	struct arena *arena, const struct plugin *base, const char *path, char why[PLUGIN_WHY])
 {
@@ -191,7 +183,7 @@ static const struct plugin *from_file(
 	made->vectors_take_context = good && script_names_context(made->file, "lie_vectors", CONTEXT_PARAMETER);
 	made->attack.uses_truth = made->numbers_take_context || made->vectors_take_context;
 	if (made->for_numbers && !made->for_vectors) {
-		add_fact(&made->attack.plugin, "treats each number alone", arena);
+		plugin_add_facts(&made->attack.plugin, "treats each number alone", arena);
 	}
 	return good ? &made->attack.plugin : NULL;
 }

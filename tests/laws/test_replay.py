@@ -3,8 +3,9 @@
 
 Usage: test_replay.py [N [FIRST]]. $SYNOD is the program. The expected file comes from `--verbose`, which simulates
 every run in full. Many of the drawn settings let values change the traffic, so that replays depart at all stages of a
-run. studies/replay shows that such sweeps really are replayed.
+run. The workload is any that has the trait `allows replays`. studies/replay shows that such sweeps really are replayed.
 """
+import functools
 import json
 import math
 import os
@@ -28,7 +29,43 @@ SETTINGS = [
     ("workload", "queue", [3]), ("workload", "disputes", [True]), ("workload", "reports", ["sealed"]),
     ("workload", "validation", ["tolerance"]), ("workload", "identities", ["open"]), ("stop", "time", ["300 ms"]),
     ("stop", "events", [900]), ("audit", "share", [0.5])]
+LINEAR = {"kind": "linear", "train": 40}
+# The forms in which a workload is drawn, each with its predictor. Other workloads keep their defaults.
+FORMS = {
+    "dimweight": [({}, LINEAR)],
+    "readings": [
+        ({"data": {"kind": "walk", "every": "20 ms"}}, None),
+        ({"data": {"kind": "walk", "every": "20 ms"}, "publish": {"deviation": 0.0005}}, None),
+        ({"data": "sources.csv", "time": "at", "speed": 50}, None),
+        ({"data": "sources.csv", "time": "at", "speed": 50, "per_item": 3}, None),
+        ({"data": "sources.csv", "sources": list("abcdefg"), "shuffle": True}, None),
+        ({"data": "sources.csv", "time": "at", "speed": 50, "target": "truth"}, LINEAR)]}
+DRAWS_MAX = 200  # for one case; a workload that is always refused needs an entry in FORMS
 MPIRUN = ["env", "OMPI_ALLOW_RUN_AS_ROOT=1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1", "mpirun", "--oversubscribe", "-n", "3"]
+
+
+@functools.cache
+def workloads():
+    listed = json.loads(synod("list", "workloads", "--json").stdout)["workloads"]
+    names = [one["name"] for one in listed if any(trait.startswith("allows replays") for trait in one.get("traits", []))]
+    assert set(FORMS) <= set(names), names
+    return names
+
+
+def write_table():
+    """Seven sources observe a random walk."""
+    rng, truth, lines = random.Random(1), 20.0, ["at,a,b,c,d,e,f,g,truth"]
+    for second in range(600):
+        truth += rng.gauss(0, 0.1)
+        lines.append(",".join([str(second), *(f"{rng.gauss(truth, 0.3):.2f}" for _ in range(7)), f"{truth:.2f}"]))
+    Path("sources.csv").write_text("\n".join(lines) + "\n")
+
+
+def draw_workload(rng, kind):
+    keys, predictor = rng.choice(FORMS.get(kind, [({}, None)]))
+    is_timed = "time" in keys or isinstance(keys.get("data"), dict)
+    arrivals = {} if is_timed else {"arrivals": rng.choice(["20 /s", "100 /s"])}
+    return {"workload": {"kind": kind, **keys, **arrivals}, **({"predictor": predictor} if predictor else {})}
 
 
 def draw_fault(rng):
@@ -48,13 +85,12 @@ def draw_attack(rng):
     return {**attack, **rng.choice([{}, {}, {"heard_by": "half"}, {"from": f"{rng.randrange(200)} ms"}])}
 
 
-def draw_scenario(rng):
+def draw_scenario(rng, workload):
     scenario = {
         "seed": rng.randrange(10**6), "validators": rng.choice([4, 5, 7]),
         "protocol": rng.choice(PROTOCOLS), "stop": {"items": rng.randrange(3, 16)},
         "network": {"latency": rng.choice(["10 ms", *3 * [{"kind": "lognormal", "median": "10 ms", "sigma": 0.5}]])},
-        "workload": {"kind": "dimweight", "arrivals": rng.choice(["20 /s", "100 /s"])},
-        "predictor": {"kind": "linear", "train": 40}, "attacks": [draw_attack(rng)],
+        **draw_workload(rng, workload), "attacks": [draw_attack(rng)],
         "faults": [draw_fault(rng) for _ in range(rng.choice([0, 0, 1, 1, 2]))],
         "record": rng.sample(["decisions", "predictions", "transactions", "validators", "series"], rng.randrange(3))}
     for section, key, values in rng.sample(SETTINGS, rng.randrange(4)):
@@ -105,10 +141,13 @@ def merged(n_shards):
 
 def wrong_ways(case, has_mpi):
     rng = random.Random(case)
-    while not Path("out.h5").exists():  # until a scenario is not refused
-        Path("s.yaml").write_text(json.dumps(draw_scenario(rng)))
+    workload = workloads()[case % len(workloads())]
+    for _ in range(DRAWS_MAX):  # until a scenario is not refused
+        Path("s.yaml").write_text(json.dumps(draw_scenario(rng, workload)))
         done = run("-j1", "--verbose", "-o", "out.h5")
-        assert done.returncode == 2 or Path("out.h5").exists(), done.stderr
+        if Path("out.h5").exists():
+            break
+        assert done.returncode == 2, done.stderr
     expected = content(done)
     ways = {"one thread": lambda: run("-j1", "-o", "out.h5")}
     if has_mpi and case % 20 == 19:
@@ -126,6 +165,8 @@ def main():
     has_mpi = shutil.which("mpirun") is not None and Path(os.environ["SYNOD"]).with_name("synod-mpi.so").exists()
     n_wrong = 0
     untried = {key for _, key, _ in SETTINGS} | {*ON_VALUES, *ON_NODES, "rewards", "reorder"}
+    untried |= {key for forms in FORMS.values() for keys, _ in forms for key in keys}
+    write_table()
     for case in range(first, first + n_cases):
         wrong = wrong_ways(case, has_mpi)
         untried -= set(Path("s.yaml").read_text().split('"'))

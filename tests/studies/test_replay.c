@@ -3,7 +3,10 @@
 
 #include "studies/run_all.h"
 
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define RUNS_MAX 84
 
@@ -75,6 +78,25 @@ TEST(one_run_of_each_group_and_replication_is_simulated)
 		"workload: dimweight\nprotocol: pbft\n"
 		"attacks: [{kind: targeted, nodes: [0], heard_by: half}, {kind: equivocate, nodes: same}]";
 	assert_int_equal(n_replayed(7, lying_leader, DEFENCES), 7 * 3);
+}
+
+/* The workload adds a fact when it finds that its data are a series, and must keep its other facts. */
+TEST(a_series_is_replayed)
+{
+	char path[] = "/tmp/synod-test-XXXXXX", settings[256];
+	FILE *file = fdopen(mkstemp(path), "w");
+	fputs("at,x,y\n", file);
+	for (int i = 0; i < 500; i++) {
+		fprintf(file, "%d,%d,%d\n", i, i % 7, 2 * (i % 7) + i % 3);
+	}
+	fclose(file);
+	snprintf(settings, sizeof(settings),
+		SHORT
+		"protocol: pbft\nworkload: {kind: readings, data: {kind: file, file: %s}, time: at, target: y, speed: 50}",
+		path);
+	const uint64_t n = n_replayed(7, settings, DEFENCES);
+	unlink(path);
+	assert_int_equal(n, 7 * 3);
 }
 
 TEST(other_traffic_is_simulated)
