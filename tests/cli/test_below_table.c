@@ -172,3 +172,13 @@ TEST(the_throughput_of_a_single_waiting_client_is_shown_only_on_request)
 	expect("$SYNOD run t.yaml --kpi throughput_per_s", 0, "1 client, waiting for each reply");
 	expect("$SYNOD run t.yaml --set workload.clients=4", 0, "items/s");
 }
+
+/* The first three starts have notes of their own. Of the later ones, 4, 4, 4, 4, 3, 2 and 1 lie behind the seven ends. */
+TEST(a_note_names_three_parts_of_its_points_and_counts_the_rest)
+{
+	write_file("t.yaml",
+		"validators: 4\nprotocol: none\nworkload: {kind: vector, arrivals: 5 /s}\nattacks: [{kind: noise, count: 1}]\n"
+		"replications: 1\nsweep:\n  stop.time: [2 s, 4 s, 6 s, 8 s, 10 s, 12 s, 14 s]\n"
+		"  attacks.0.from: [3 s, 5 s, 7 s, 9 s, 11 s, 13 s, 15 s]\n");
+	expect("$SYNOD run t.yaml -q 2>&1", 0, "; stop.time 6 s, attacks.0.from 9 s and above; 10 more points: ");
+}
