@@ -8,13 +8,18 @@
 
 static void print_gap(struct json *json, const char *otherwise)
 {
-	fputs(json->gap != NULL ? json->gap : otherwise, json->out);
+	const char *gap = json->gap != NULL ? json->gap : otherwise;
+	if (gap[0] != '\0') {
+		fputs(gap, json->out);
+	}
 	json->gap = NULL;
 }
 
 void json_begin(struct json *json, const char *name, char bracket)
 {
-	fputs(json->begun ? "," : "", json->out);
+	if (json->begun) {
+		fputc(',', json->out);
+	}
 	print_gap(json, json->begun && !json->compact ? " " : "");
 	if (name != NULL) {
 		text_print_json(json->out, name);
@@ -33,10 +38,25 @@ void json_end(struct json *json, char bracket)
 	json->begun = true;
 }
 
+/* Prints the digits that "%.17g" would print, but much faster. */
+static void print_count(FILE *out, uint32_t count)
+{
+	char digits[sizeof("4294967295")], *const end = digits + sizeof(digits), *first = end;
+	do {
+		*--first = (char)('0' + count % 10);
+		count /= 10;
+	} while (count > 0);
+	fwrite(first, 1, (size_t)(end - first), out);
+}
+
 void json_number(struct json *json, const char *name, double value)
 {
 	json_begin(json, name, '\0');
-	fprintf(json->out, isfinite(value) ? "%.17g" : "null", value);
+	if (!signbit(value) && value <= UINT32_MAX && value == (uint32_t)value) {
+		print_count(json->out, (uint32_t)value);
+	} else {
+		fprintf(json->out, isfinite(value) ? "%.17g" : "null", value);
+	}
 }
 
 void json_members(struct json *json, const struct json_member *members)

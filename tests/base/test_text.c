@@ -1,5 +1,6 @@
 #include "base/text.h"
 
+#include "base/json.h"
 #include "test.h"
 
 #include <stdlib.h>
@@ -21,6 +22,23 @@ static void assert_printed(void (*print)(FILE *out, const char *text), const cha
 	free(printed);
 }
 
+static void print_json_number(FILE *out, const char *text)
+{
+	json_number(&(struct json){.out = out}, nullptr, strtod(text, nullptr));
+}
+
+/* The digests of stored answers include the text of each question, so whole numbers must look as "%.17g" prints them. */
+TEST(json_numbers_have_one_form)
+{
+	const char *const numbers[] = {
+		"0", "-0", "7", "10", "-3", "0.5", "4294967295", "4294967295.5", "4294967296", "1e+17"};
+	for (size_t i = 0; i < sizeof(numbers) / sizeof(*numbers); i++) {
+		assert_printed(print_json_number, numbers[i], numbers[i]);
+	}
+	assert_printed(print_json_number, "nan", "null");
+	assert_printed(print_json_number, "inf", "null");
+}
+
 TEST(text_is_escaped_for_where_it_goes)
 {
 	static const struct {
@@ -36,6 +54,7 @@ TEST(text_is_escaped_for_where_it_goes)
 		{"\xc2\x9b", "\\xc2\\x9b", "\"\\u009b\"", "'\xc2\x9b'", "\xc2\x9b"},
 		{"\u00e9\u20ac", "\u00e9\u20ac", "\"\u00e9\u20ac\"", "'\u00e9\u20ac'", "\u00e9\u20ac"},
 		{"a\"b\\", "a\"b\\", "\"a\\\"b\\\\\"", "'a\"b\\'", "\"a\"\"b\\\""},
+		{"ab\x7f~ \"c", "ab\\x7f~ \"c", "\"ab\\u007f~ \\\"c\"", "'ab\x7f~ \"c'", "\"ab\x7f~ \"\"c\""},
 		{"=1+1", "=1+1", "\"=1+1\"", "=1+1", "'=1+1"},
 		{"=A(1,2)", "=A(1,2)", "\"=A(1,2)\"", "'=A(1,2)'", "\"'=A(1,2)\""},
 		{"'=1", "'=1", "\"'=1\"", "''\\''=1'", "''=1"},
