@@ -9,6 +9,7 @@
 #include <assert.h>
 #include <fcntl.h>
 #include <string.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 #define PROGRAM "kind: external, command: 'false', patience: 1 ms"
@@ -39,15 +40,14 @@ WRAP(bool, process_start, struct process *process, const char *command, bool sho
 	return true;
 }
 
-WRAP(ssize_t, system_write_quietly, int fd, const char *question, size_t n_bytes)
+WRAP(ssize_t, system_write_quietly, int fd, const struct iovec question[2], int n_parts)
 {
-	if (question[n_bytes - 1] == '\n') { /* and not the binary numbers behind a line */
-		const char *end = memchr(answers, '\f', (size_t)(answers_end - answers));
-		const ssize_t n_written = write(fd, answers, (size_t)((end == NULL ? answers_end : end) - answers));
-		assert(n_written >= 0);
-		answers = end == NULL ? answers : end + 1;
-	}
-	return (ssize_t)n_bytes;
+	assert(n_parts == 2); /* the line and its binary numbers */
+	const char *end = memchr(answers, '\f', (size_t)(answers_end - answers));
+	const ssize_t n_written = write(fd, answers, (size_t)((end == NULL ? answers_end : end) - answers));
+	assert(n_written >= 0);
+	answers = end == NULL ? answers : end + 1;
+	return (ssize_t)(question[0].iov_len + question[1].iov_len);
 }
 
 WRAP(int, system_poll, void *ends, size_t n_ends, int64_t wait_ns)

@@ -130,7 +130,7 @@ TEST(a_closed_pipe_raises_no_signal)
 	signal(SIGPIPE, SIG_DFL);
 	assert_true(system_pipe(ends));
 	close(ends[0]);
-	assert_int_equal(system_write_quietly(ends[1], "x", 1), -1);
+	assert_int_equal(system_write_quietly(ends[1], &(struct iovec){(char[]){"x"}, 1}, 1), -1);
 	assert_int_equal(errno, EPIPE);
 	close(ends[1]);
 }
