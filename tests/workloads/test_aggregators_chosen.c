@@ -68,6 +68,56 @@ TEST(test_mda_is_the_narrowest_set)
 	assert_true(number("mda", (double[]){2, 1, 0}, 3, 1) == 1.5);
 }
 
+/* With single numbers, the narrowest set is a window of the sorted ones. The sets of the search span three words. */
+TEST(mda_finds_the_narrowest_window_of_many_numbers)
+{
+	enum { N = 150, N_FAULTY = 49, N_KEPT = N - N_FAULTY };
+	struct random_stream stream = random_stream_make(31, RANDOM_ITEM, 0);
+	double ascending[N] = {}, mixed[N] = {}, mean = 0;
+	for (int i = 1; i < N; i++) {
+		mixed[i * 7 % N] = ascending[i] = ascending[i - 1] + random_unit(&stream);
+	}
+	int best = 0;
+	for (int first = 1; first <= N_FAULTY; first++) {
+		if (ascending[first + N_KEPT - 1] - ascending[first] < ascending[best + N_KEPT - 1] - ascending[best]) {
+			best = first;
+		}
+	}
+	for (int i = 0; i < N_KEPT; i++) {
+		mean += ascending[best + i] / N_KEPT;
+	}
+	assert_near(number("mda", mixed, N, N_FAULTY), mean, 1e-10);
+}
+
+/* A whole weight acts like so many copies of its value, whose plain median needs only counting. */
+TEST(the_weighted_median_is_that_of_repeated_values)
+{
+	enum { N_MOST = 40, N_VALUES = 12 };
+	struct random_stream stream = random_stream_make(32, RANDOM_ITEM, 0);
+	const struct plugin_value rule = rule_make("weighted-median");
+	for (uint32_t trial = 0; trial < 1000; trial++) {
+		const uint32_t n = 1 + trial % N_MOST;
+		double values[N_MOST], scores[N_MOST], median;
+		uint64_t n_copies[N_VALUES] = {}, n_all = 0;
+		for (uint32_t i = 0; i < n; i++) {
+			const uint64_t value = random_below(&stream, N_VALUES), weight = random_below(&stream, 4) + (i == 0);
+			values[i] = (double)value;
+			scores[i] = (double)weight / 10;
+			n_copies[value] += weight;
+			n_all += weight;
+		}
+		int low = 0, high = 0; /* the values of the two middle copies */
+		for (uint64_t value = 0, n_up_to = 0; value < N_VALUES; value++) {
+			n_up_to += n_copies[value];
+			low += n_up_to <= (n_all - 1) / 2;
+			high += n_up_to <= n_all / 2;
+		}
+		aggregator_apply(
+			&rule, &(struct rows){.n = n, .dims = 1, .values = values, .scores = scores}, 0, &median, &arena);
+		assert_near(median, (low + high) / 2., 0);
+	}
+}
+
 /* The rule `mda` minimises the diameter. The others minimise the total squared distance from a centre. */
 static double cost_of_set(const double *values, uint32_t n, uint32_t dims, const double *centre, uint32_t set)
 {

@@ -9,38 +9,72 @@
  * Source: [elmhamdi2020] (there MDA; by brute force in [elmhamdi2018]). */
 #include "row_kernels.h"
 
-#include <gsl/gsl_sort.h>
+#include <math.h>
 #include <string.h>
 
+/* A set of rows has a bit for each, so that the search compares 64 rows at once. */
+typedef uint64_t row_bits;
+static constexpr uint32_t rows_in_word = 64;
+
 struct conflicts {
-	uint32_t n;
-	const double *distances; /* squared, n * n */
-	double most;             /* rows at a larger distance are in conflict */
-	bool *room;              /* scratch memory: n for each row that may be removed, and n more */
+	uint32_t n, n_words; /* the rows, and the words of a set */
+	struct distances distances;
+	row_bits *of_row; /* for each row, the set of rows that are too far from it */
+	row_bits *room;   /* scratch memory: a set for each row that may be removed, and one more */
 };
 
-static bool conflict(const struct conflicts *all, uint32_t a, uint32_t b)
+static bool has_row(const row_bits *set, uint32_t row)
 {
-	return all->distances[(size_t)a * all->n + b] > all->most;
+	return (set[row / rows_in_word] >> row % rows_in_word & 1) != 0;
+}
+
+static void add_row(row_bits *set, uint32_t row)
+{
+	set[row / rows_in_word] |= (row_bits)1 << row % rows_in_word;
+}
+
+/* Rows whose squared distance exceeds `most` are in conflict. */
+static void find_conflicts(struct conflicts *all, double most)
+{
+	for (uint32_t row = 0; row < all->n; row++) {
+		const double *distances = all->distances.at + row * all->distances.stride;
+		for (uint32_t word = 0; word < all->n_words; word++) {
+			const uint32_t first = word * rows_in_word;
+			row_bits bits = 0;
+			for (uint32_t i = all->n - first < rows_in_word ? all->n : first + rows_in_word; i-- > first;) {
+				bits = 2 * bits + (distances[i] > most);
+			}
+			all->of_row[(size_t)row * all->n_words + word] = bits;
+		}
+	}
 }
 
 /* The number of remaining rows in conflict with `row`. */
-static uint32_t degree(const struct conflicts *all, const bool *gone, uint32_t row)
+static uint32_t degree(const struct conflicts *all, const row_bits *gone, uint32_t row)
 {
 	uint32_t n = 0;
-	for (uint32_t i = 0; i < all->n; i++) {
-		n += !gone[i] && conflict(all, row, i);
+	for (uint32_t word = 0; word < all->n_words; word++) {
+		const row_bits remaining = all->of_row[(size_t)row * all->n_words + word] & ~gone[word];
+		n += remaining == 0 ? 0 : (uint32_t)__builtin_popcountll(remaining);
 	}
 	return n;
 }
 
+/* Writes the set of the rows that are gone, or in conflict with `row`. */
+static void remove_conflicting(const struct conflicts *all, const row_bits *gone, uint32_t row, row_bits *out)
+{
+	for (uint32_t word = 0; word < all->n_words; word++) {
+		out[word] = gone[word] | all->of_row[(size_t)row * all->n_words + word];
+	}
+}
+
 /* Can the removal of `budget` rows resolve all conflicts? Branches on the row with the most conflicts: either this row
  * must go, or all rows in conflict with it. */
-static bool solvable(const struct conflicts *all, const bool *gone, uint32_t budget)
+static bool solvable(const struct conflicts *all, const row_bits *gone, uint32_t budget)
 {
 	uint32_t worst = 0, most = 0, n_conflicts = 0;
 	for (uint32_t i = 0; i < all->n; i++) {
-		uint32_t n = gone[i] ? 0 : degree(all, gone, i);
+		uint32_t n = has_row(gone, i) ? 0 : degree(all, gone, i);
 		n_conflicts += n;
 		if (n > most) {
 			worst = i;
@@ -50,44 +84,44 @@ static bool solvable(const struct conflicts *all, const bool *gone, uint32_t bud
 	if (n_conflicts == 0 || n_conflicts > 2 * (uint64_t)budget * most) {
 		return n_conflicts == 0; /* each removal resolves at most `most` conflicts, which count twice here */
 	}
-	bool *less = all->room + (size_t)budget * all->n;
-	memcpy(less, gone, all->n * sizeof(*less));
-	less[worst] = true;
+	row_bits *less = all->room + (size_t)budget * all->n_words;
+	memcpy(less, gone, all->n_words * sizeof(*less));
+	add_row(less, worst);
 	if (solvable(all, less, budget - 1)) {
 		return true;
 	}
 	if (most > budget) {
 		return false;
 	}
-	for (uint32_t i = 0; i < all->n; i++) {
-		less[i] = gone[i] || (i != worst && conflict(all, worst, i));
-	}
+	remove_conflicting(all, gone, worst, less);
 	return solvable(all, less, budget - most);
 }
 
-/* The smallest diameter of a set of n - f rows. */
-static double least_diameter(struct conflicts *all, const bool *nobody, uint32_t n_faulty, struct arena *scratch)
+/* The smallest squared diameter of a set of n - f rows. Like quickselect, the search tests one of the remaining
+ * distances, and keeps those on one side of it. */
+static double least_diameter(struct conflicts *all, uint32_t n_faulty, struct arena *scratch)
 {
-	uint32_t n = all->n;
-	size_t n_pairs = 0, low = 0;
-	double *sorted = arena_array(scratch, double, (size_t)n *n / 2 + 1); /* the first is 0, for equal rows */
-	n_pairs = 1;
-	for (uint32_t i = 0; i < n; i++) {
-		for (uint32_t k = 0; k < i; k++) {
-			sorted[n_pairs++] = all->distances[(size_t)i * n + k];
-		}
+	const row_bits *nobody = arena_array(scratch, row_bits, all->n_words);
+	double *remaining = arena_array(scratch, double, (size_t)all->n * all->n / 2 + 1), least = INFINITY;
+	size_t n_remaining = 1; /* the first is 0, for equal rows */
+	for (uint32_t i = 0; i < all->n; i++) {
+		memcpy(remaining + n_remaining, all->distances.at + i * all->distances.stride, i * sizeof(*remaining));
+		n_remaining += i;
 	}
-	gsl_sort(sorted, 1, n_pairs);
-	for (size_t high = n_pairs - 1; low < high;) {
-		size_t middle = low + (high - low) / 2;
-		all->most = sorted[middle];
-		if (solvable(all, nobody, n_faulty)) {
-			high = middle;
-		} else {
-			low = middle + 1;
+	while (n_remaining > 0) {
+		const double tested = remaining[n_remaining / 2];
+		find_conflicts(all, tested);
+		const bool suffices = solvable(all, nobody, n_faulty);
+		least = suffices ? tested : least;
+		size_t n_kept = 0;
+		for (size_t i = 0; i < n_remaining; i++) {
+			const double distance = remaining[i];
+			remaining[n_kept] = distance;
+			n_kept += suffices ? distance < tested : distance > tested;
 		}
+		n_remaining = n_kept;
 	}
-	return sorted[low];
+	return least;
 }
 
 /* Marks the first n - f rows in the order of arrival that have no conflict with each other. */
@@ -95,23 +129,22 @@ static void keep_first(
 	const struct conflicts *all, const struct near_row *order, uint32_t n_faulty, bool *kept, struct arena *scratch)
 {
 	uint32_t n = all->n, n_gone = 0, n_kept = 0;
-	bool *gone = arena_array(scratch, bool, n), *then = arena_array(scratch, bool, n);
+	row_bits *gone = arena_array(scratch, row_bits, all->n_words), *then = arena_array(scratch, row_bits, all->n_words);
 	for (uint32_t at = 0; at < n && n_kept < n - n_faulty; at++) {
-		uint32_t i = order[at].row, n_then = 0;
-		if (gone[i]) {
+		const uint32_t i = order[at].row;
+		if (has_row(gone, i)) {
 			continue;
 		}
-		for (uint32_t k = 0; k < n; k++) {
-			then[k] = gone[k] || conflict(all, i, k);
-			n_then += then[k];
-		}
-		kept[i] = n_then <= n_faulty && solvable(all, then, n_faulty - n_then);
+		/* The rows that are gone always leave a solution, and a row without conflicts cannot spoil it. */
+		const uint32_t n_then = n_gone + degree(all, gone, i);
+		remove_conflicting(all, gone, i, then);
+		kept[i] = n_then == n_gone || (n_then <= n_faulty && solvable(all, then, n_faulty - n_then));
 		if (kept[i]) {
-			memcpy(gone, then, n * sizeof(*gone));
+			memcpy(gone, then, all->n_words * sizeof(*gone));
 			n_gone = n_then;
 			n_kept++;
 		} else {
-			gone[i] = true;
+			add_row(gone, i);
 			n_gone++;
 		}
 	}
@@ -121,19 +154,17 @@ static void keep_first(
 static void aggregate_rows(
 	const void *settings, const struct rows *rows, uint32_t n_faulty, double *out, struct arena *scratch)
 {
-	uint32_t n = rows->n;
-	double *distances = arena_array(scratch, double, (size_t)n *n);
+	const uint32_t n = rows->n, n_words = (n + rows_in_word - 1) / rows_in_word;
 	bool *kept = arena_array(scratch, bool, n);
 	struct near_row *order = arena_array(scratch, struct near_row, n);
-	const struct distances padded = rows_distances(rows, scratch);
 	for (uint32_t i = 0; i < n; i++) {
-		memcpy(distances + (size_t)i * n, padded.at + i * padded.stride, n * sizeof(*distances));
 		order[i] = (struct near_row){0, rows->index[i], i};
 	}
 	near_rows_sort(order, n);
-	struct conflicts all = {
-		.n = n, .distances = distances, .room = arena_array(scratch, bool, (size_t)n *(n_faulty + 1))};
-	all.most = least_diameter(&all, kept, n_faulty, scratch) * (1 + DISTANCE_ROUNDING);
+	struct conflicts all = {.n = n, .n_words = n_words, .distances = rows_distances(rows, scratch)};
+	all.of_row = arena_array(scratch, row_bits, (size_t)n * n_words);
+	all.room = arena_array(scratch, row_bits, (size_t)n_words * (n_faulty + 1));
+	find_conflicts(&all, least_diameter(&all, n_faulty, scratch) * (1 + DISTANCE_ROUNDING));
 	keep_first(&all, order, n_faulty, kept, scratch);
 	rows_mean(rows, kept, out);
 }

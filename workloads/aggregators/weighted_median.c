@@ -3,31 +3,63 @@
 #include "rows.h"
 #include "base/param_refuse.h"
 
+#include <math.h>
+
 #define ROUNDING 1e-12 /* relative: the stakes 0.1 and 0.2 balance the stake 0.3 */
 
-/* If the weights up to a value are exactly half, the result is the middle between it and the next one. Equal weights
- * therefore give the median. `order` has the n rows whose weight is above 0, and their values as distances. */
-static double weighted_median(struct near_row *order, uint32_t n, const double *weights, double total)
+struct weighted {
+	double value, weight;
+};
+
+/* Keeps the values below the pivot, or those above it, and returns their number. */
+static uint32_t keep_side(struct weighted *all, uint32_t n, double pivot, bool keeps_lower)
 {
-	double below = 0;
-	near_rows_sort(order, n);
-	for (uint32_t i = 0; i + 1 < n; i++) {
-		below += weights[order[i].row];
-		if (below > total / 2 * (1 + ROUNDING)) {
-			return order[i].distance2;
+	uint32_t n_kept = 0;
+	for (uint32_t i = 0; i < n; i++) {
+		const struct weighted one = all[i];
+		all[n_kept] = one;
+		n_kept += keeps_lower ? one.value < pivot : one.value > pivot;
+	}
+	return n_kept;
+}
+
+/* If the weights up to a value are exactly half, the result is the middle between it and the next one. Equal weights
+ * therefore give the median. Finds the value as quickselect does, and overwrites `all`, whose weights are above 0. */
+static double weighted_median(struct weighted *all, uint32_t n, double total)
+{
+	const double least = total / 2 * (1 - ROUNDING), most = total / 2 * (1 + ROUNDING);
+	double before = 0, next = INFINITY; /* the weight of the lower values that are gone, and the least higher one */
+	for (;;) {
+		assert(n > 0);
+		const double pivot = all[n / 2].value;
+		double below = before, up_to = before;
+		for (uint32_t i = 0; i < n; i++) { /* a branch would often be mispredicted */
+			below += all[i].weight * (all[i].value < pivot);
+			up_to += all[i].weight * (all[i].value <= pivot);
 		}
-		if (below >= total / 2 * (1 - ROUNDING)) {
-			return .5 * order[i].distance2 + .5 * order[i + 1].distance2;
+		const bool is_lower = below > before && below >= least;
+		if (!is_lower && up_to > most) {
+			return pivot;
+		}
+		n = keep_side(all, n, pivot, is_lower);
+		if (is_lower) {
+			next = pivot;
+		} else if (up_to < least && n > 0) {
+			before = up_to;
+		} else {
+			for (uint32_t i = 0; i < n; i++) {
+				next = all[i].value < next ? all[i].value : next;
+			}
+			return next < INFINITY ? .5 * pivot + .5 * next : pivot;
 		}
 	}
-	return order[n - 1].distance2;
 }
 
 static void aggregate_rows(
 	const void *settings, const struct rows *rows, uint32_t n_faulty, double *out, struct arena *scratch)
 {
 	double *weights = arena_array(scratch, double, rows->n), total = 0;
-	struct near_row *order = arena_array(scratch, struct near_row, rows->n);
+	struct weighted *column = arena_array(scratch, struct weighted, rows->n);
 	for (uint32_t i = 0; i < rows->n; i++) {
 		weights[i] = stake_of(&rows->stakes, rows->senders[i]) * rows->scores[i];
 		total += weights[i];
@@ -40,10 +72,10 @@ static void aggregate_rows(
 		uint32_t n = 0;
 		for (uint32_t i = 0; i < rows->n; i++) {
 			if (weights[i] > 0) {
-				order[n++] = (struct near_row){row_at(rows, i)[k], i, i};
+				column[n++] = (struct weighted){row_at(rows, i)[k], weights[i]};
 			}
 		}
-		out[k] = weighted_median(order, n, weights, total);
+		out[k] = weighted_median(column, n, total);
 	}
 }
 
