@@ -1,4 +1,4 @@
-"""Measures the figures of docs/validation/performance.md, and prints them section by section.
+"""Measures the figures of docs/validation/performance.md on protocols and sweeps. speed/speed.py measures the rest.
 
 `./dev performance [SECTION ...]` calls it. Nothing else should run on the machine meanwhile.
 """
@@ -110,7 +110,7 @@ def replays() -> None:
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(tutorial)
         file.flush()
-        for study in (file.name, "consensus", "three-attacks", "five-defences"):
+        for study in (file.name, "consensus", "five-defences"):
             replayed = run(study, repeat=3)[0]
             full = run(study, "--set", "stop.memory=10GiB", repeat=3)[0]
             print(f"{'tutorial' if study == file.name else study}: {replayed:.3g} s, {full:.3g} s in full")
@@ -119,14 +119,6 @@ def replays() -> None:
 def networks() -> None:
     print("bitcoin: {:.3g} s, {:.0f} MB".format(*run("networks/bitcoin", repeat=1)))
     print("ethereum: {:.3g} s, {:.0f} MB".format(*run("networks/ethereum-mainnet", repeat=1)))
-
-
-def aggregators() -> None:
-    """NumPy 2 sorts much faster than Debian 12's NumPy, so the comparison says which one it found."""
-    import kernels_numpy
-    print(f"NumPy {sys.modules['numpy'].__version__}")
-    kernels_numpy.SIZES[:] = [(100, 30000)]
-    kernels_numpy.main(SYNOD, ["median", "geometric-median", "krum"])
 
 
 def queue() -> None:
@@ -140,8 +132,7 @@ def queue() -> None:
 
 SECTIONS: dict[str, Callable[[], None]] = {
     section.__name__: section
-    for section in (demo, starting, protocols, sizes, growth, sweeps, replays, networks, aggregators,
-                    queue)
+    for section in (demo, starting, protocols, sizes, growth, sweeps, replays, networks, queue)
 }
 
 if __name__ == "__main__":

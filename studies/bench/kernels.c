@@ -1,5 +1,4 @@
-/* `synod bench kernels`: aggregators on standard normal numbers, and rounds of federated training.
- * tools/kernels_numpy.py measures the same work in NumPy. */
+/* `synod bench kernels`: aggregators on standard normal numbers, and rounds of federated training. */
 #include "measure.h"
 
 #include "base/kernels.h"

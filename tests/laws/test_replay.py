@@ -47,7 +47,8 @@ MPIRUN = ["env", "OMPI_ALLOW_RUN_AS_ROOT=1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1",
 @functools.cache
 def workloads():
     listed = json.loads(synod("list", "workloads", "--json").stdout)["workloads"]
-    names = [one["name"] for one in listed if any(trait.startswith("allows replays") for trait in one.get("traits", []))]
+    names = [one["name"] for one in listed
+             if any(trait.startswith("allows replays") for trait in one.get("traits", []))]
     assert set(FORMS) <= set(names), names
     return names
 

@@ -2,12 +2,10 @@
 #
 #   bench [--check [--limit P]]  measures speed; --check: fails where instructions or bytes have risen by more
 #       than P percent (3) over those kept in tests/reference/
-#   performance [SECTION ...]  measures the figures of docs/validation/performance.md; PYTHON names another Python
+#   speed [PATTERN] [--synod PROGRAM] [--limit SECONDS]  times every predictor, scorer, aggregator and attack, further
+#       features and the Python package; if PYTHON names a Python with NumPy 2, it also times their rivals
+#   performance [SECTION ...]  measures the other figures of docs/validation/performance.md
 #   growth [NAME ...]  names applications and protocols whose time grows too fast
-#   costs [--seconds] [PATTERN]  names the attacks and rules that make a large training five times slower
-#   tables   measures the scenario that `synod new --data` writes beside pandas, with many rows and many sources
-#   python [CHECKOUT]  measures the Python package beside NumPy, scikit-learn and another version's checkout
-#   training PYTHON [CASE ...]  measures large trainings beside NumPy 2 with OpenBLAS, which this Python must have
 #   mutants [PATH ...]  plants 100 small random faults in C files, and names those that no test notices; see --help
 #   planted [PROTOCOL [BUG]]  tells which planted bugs a search of 30,000 schedules finds, with three seeds;
 #       `planted variants [SEEDS [BUG ...]]` searches unsafe changes to copies of PBFT and Raft, with seeds such as 1,2
@@ -55,39 +53,21 @@ bench)
 	shift
 	bench "$@"
 	;;
+speed)
+	shift
+	build
+	compile build tools/speed/time_plugin
+	[ -n "${PYTHON:-}" ] || need_listed "$packages_python"
+	exec env PYTHONPATH="${PYTHONPATH:-$PWD/python}" "${PYTHON:-/usr/bin/python3}" tools/speed/speed.py "$@"
+	;;
 performance)
 	shift
 	build
-	need python3-scipy
-	exec "${PYTHON:-/usr/bin/python3}" -B -u tools/performance.py "$@"
+	exec python3 -B -u tools/performance.py "$@"
 	;;
 growth)
 	shift
 	growth "$@"
-	;;
-costs)
-	need valgrind
-	build
-	shift
-	exec python3 tools/training_costs.py build/synod "$@"
-	;;
-tables)
-	build
-	need python3-pandas
-	exec env PATH="/usr/bin:$PATH" python3 tools/table_speed.py build/synod
-	;;
-python)
-	shift
-	build
-	need_listed "$packages_python"
-	exec env PATH="/usr/bin:$PATH" PYTHONPATH=python SYNOD=build/synod python3 tools/python_speed.py "$@"
-	;;
-training)
-	need time
-	build
-	python=${2:-python3}
-	shift $(($# > 1 ? 2 : 1))
-	exec "$python" tools/training_speed.py build/synod "$@"
 	;;
 mutants)
 	shift
