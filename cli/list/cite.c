@@ -29,7 +29,7 @@ static bool is_named(const void *name, const char *what)
  * there are none. */
 static bool print_named(const char *name)
 {
-	const char *const *entry;
+	const char *entry;
 	size_t n = 0;
 	for (size_t i = 0; (entry = reference_entry(i)) != NULL; i++) {
 		if (reference_any(entry, is_named, name)) {
@@ -60,7 +60,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	}
 	printf("  year = {2026}\n}\n");
 	struct scenario_uses *uses = scenario_uses_read(header->scenario);
-	const char *const *entry;
+	const char *entry;
 	for (size_t i = 0; (entry = reference_entry(i)) != NULL; i++) {
 		if (reference_any(entry, is_used, uses)) {
 			putchar('\n');

@@ -1,9 +1,13 @@
 #include "glossary.h"
 
-#include "glossary_lines.h"
+#include "base/embed.h"
 
 #include <stdio.h>
 #include <string.h>
+
+static const unsigned char page[] = {
+#embed "../../docs/topics/glossary.md" suffix(, 0)
+};
 
 /* The page marks words with asterisks. */
 static size_t skip_stress(const char *text)
@@ -15,7 +19,8 @@ static size_t skip_stress(const char *text)
 static void print_part(const char *text, bool first)
 {
 	printf("%s", first ? "" : " ");
-	for (text += strspn(text, " "); *text != '\0'; text++) {
+	const char *end = text + embedded_line_length(text);
+	for (text += strspn(text, " "); text < end; text++) {
 		if (*text != '*') {
 			putchar(*text);
 		}
@@ -28,12 +33,12 @@ static bool begins_entry(const char *line)
 }
 
 /* Prints an entry, which includes the following indented lines. */
-static const char *const *entry_print(const char *const *line)
+static const char *entry_print(const char *line)
 {
 	printf("  ");
-	print_part(*line + 2, true);
-	for (line++; *line != NULL && strncmp(*line, "  ", 2) == 0; line++) {
-		print_part(*line, false);
+	print_part(line + 2, true);
+	for (line = embedded_next_line(line); strncmp(line, "  ", 2) == 0; line = embedded_next_line(line)) {
+		print_part(line, false);
 	}
 	printf("\n");
 	return line;
@@ -42,19 +47,19 @@ static const char *const *entry_print(const char *const *line)
 void glossary_print(void)
 {
 	printf("glossary\n\n");
-	for (const char *const *line = glossary_lines; *line != NULL;) {
-		if (begins_entry(*line)) {
+	for (const char *line = (const char *)page; *line != '\0';) {
+		if (begins_entry(line)) {
 			line = entry_print(line);
 			continue;
 		}
-		if (strncmp(*line, "## ", 3) == 0) {
-			printf("\n%s\n\n", *line + 3);
-			line++;
-		} else if (**line == '#' || **line == '\0') {
-			line++;
+		if (strncmp(line, "## ", 3) == 0) {
+			printf("\n%.*s\n\n", embedded_line_length(line + 3), line + 3);
+			line = embedded_next_line(line);
+		} else if (*line == '#' || *line == '\n') {
+			line = embedded_next_line(line);
 		} else {
-			for (bool first = true; *line != NULL && **line != '\0'; line++, first = false) {
-				print_part(*line, first);
+			for (bool first = true; embedded_line_length(line) > 0; line = embedded_next_line(line), first = false) {
+				print_part(line, first);
 			}
 			printf("\n");
 		}
@@ -68,15 +73,15 @@ static const char *next_word(const char **at, bool *within, size_t *n)
 	const char *text = *at;
 	for (;;) {
 		if (!*within) {
-			text = strchr(text, '*');
-			if (text == NULL) {
+			text += strcspn(text, "*\n");
+			if (*text != '*') {
 				return NULL;
 			}
 			text += skip_stress(text);
 			*within = true;
 		}
 		text += strspn(text, ", ");
-		*n = strcspn(text, ",*");
+		*n = strcspn(text, ",*\n");
 		*at = text + *n;
 		if (**at != ',') {
 			*at += skip_stress(*at);
@@ -104,15 +109,15 @@ static bool line_has(const char *line, const char *word)
 bool glossary_print_word(const char *word)
 {
 	bool any = false;
-	for (const char *const *line = glossary_lines; *line != NULL;) {
-		if (!begins_entry(*line)) {
-			line++;
+	for (const char *line = (const char *)page; *line != '\0';) {
+		if (!begins_entry(line)) {
+			line = embedded_next_line(line);
 			continue;
 		}
-		const char *const *end = line + 1;
-		bool has = line_has(*line, word);
-		for (; *end != NULL && strncmp(*end, "  ", 2) == 0; end++) {
-			has = has || line_has(*end, word);
+		const char *end = embedded_next_line(line);
+		bool has = line_has(line, word);
+		for (; strncmp(end, "  ", 2) == 0; end = embedded_next_line(end)) {
+			has = has || line_has(end, word);
 		}
 		if (has) {
 			printf("%s", any ? "" : "glossary\n\n");
@@ -128,8 +133,8 @@ bool glossary_print_word(const char *word)
 size_t glossary_words(struct arena *arena, const char **words, size_t max)
 {
 	size_t n_words = 0, n;
-	for (const char *const *line = glossary_lines; *line != NULL; line++) {
-		const char *at = *line;
+	for (const char *line = (const char *)page; *line != '\0'; line = embedded_next_line(line)) {
+		const char *at = line;
 		bool within = false;
 		for (const char *found; (found = next_word(&at, &within, &n)) != NULL && n_words < max;) {
 			char *word = arena_alloc(arena, n + 1);

@@ -75,7 +75,7 @@ enum keys { KEYS_ALL, KEYS_COMMON, KEYS_OWN };
 
 struct built_in {
 	const struct param *param;
-	const char *const *entry, *indent;
+	const char *entry, *indent;
 };
 
 /* Prints the reference of a built-in table, such as `matrix: aws`. */
@@ -205,7 +205,7 @@ static void print_sources(const struct registry *registry, const struct plugin *
 {
 	char name[200];
 	snprintf(name, sizeof(name), "%s %s", registry->sort, plugin->name);
-	const char *const *entry;
+	const char *entry;
 	for (size_t i = 0; (entry = reference_entry(i)) != NULL; i++) {
 		if (reference_any(entry, is_same, name)) {
 			printf("    source: ");

@@ -1,14 +1,18 @@
 #include "references.h"
 
+#include "base/embed.h"
 #include "modules/modules.h"
-#include "references_lines.h"
 
 #include <string.h>
 
-const char *const *reference_entry(size_t i)
+static const unsigned char bibliography[] = {
+#embed "../../docs/references.bib" suffix(, 0)
+};
+
+const char *reference_entry(size_t i)
 {
-	for (const char *const *line = references_lines; *line != NULL; line++) {
-		if (**line == '@' && i-- == 0) {
+	for (const char *line = (const char *)bibliography; *line != '\0'; line = embedded_next_line(line)) {
+		if (*line == '@' && i-- == 0) {
 			return line;
 		}
 	}
@@ -16,18 +20,18 @@ const char *const *reference_entry(size_t i)
 }
 
 /* Copies the value of a field without braces. False: the entry has no such field. */
-static bool field(const char *const *entry, const char *name, char *out, size_t size)
+static bool field(const char *entry, const char *name, char *out, size_t size)
 {
 	size_t n = strlen(name), length = 0;
-	while (**entry != '}' &&
-		(strncmp(*entry, "  ", 2) != 0 || strncmp(*entry + 2, name, n) != 0 ||
-			strncmp(*entry + 2 + n, " = ", 3) != 0)) {
-		entry++;
+	while (*entry != '}' &&
+		(strncmp(entry, "  ", 2) != 0 || strncmp(entry + 2, name, n) != 0 ||
+			strncmp(entry + 2 + n, " = ", 3) != 0)) {
+		entry = embedded_next_line(entry);
 	}
-	if (**entry == '}') {
+	if (*entry == '}') {
 		return false;
 	}
-	for (const char *c = *entry + n + 5; *c != '\0' && !(*c == ',' && c[1] == '\0') && length < size - 1; c++) {
+	for (const char *c = entry + n + 5; *c != '\n' && !(*c == ',' && c[1] == '\n') && length < size - 1; c++) {
 		if (strchr("{}\\", *c) == NULL) {
 			out[length++] = *c;
 		}
@@ -36,7 +40,7 @@ static bool field(const char *const *entry, const char *name, char *out, size_t 
 	return true;
 }
 
-bool reference_any(const char *const *entry, bool (*about)(const void *context, const char *what), const void *context)
+bool reference_any(const char *entry, bool (*about)(const void *context, const char *what), const void *context)
 {
 	char all[400], *rest = NULL;
 	bool found = false;
@@ -48,14 +52,14 @@ bool reference_any(const char *const *entry, bool (*about)(const void *context, 
 	return found;
 }
 
-void reference_print(const char *const *entry, FILE *out)
+void reference_print(const char *entry, FILE *out)
 {
-	const char *const *line = entry;
-	do {
-		if (strncmp(*line, "  synod = ", 10) != 0) {
-			fprintf(out, "%s\n", *line);
+	for (const char *line = entry; *line != '}'; line = embedded_next_line(line)) {
+		if (strncmp(line, "  synod = ", 10) != 0) {
+			fprintf(out, "%.*s\n", embedded_line_length(line), line);
 		}
-	} while (**line++ != '}');
+	}
+	fputs("}\n", out);
 }
 
 /* Prints the last names. */
@@ -73,7 +77,7 @@ static void print_authors(char *authors, FILE *out)
 	}
 }
 
-void reference_print_line(const char *const *entry, FILE *out)
+void reference_print_line(const char *entry, FILE *out)
 {
 	static const char *const venues[] = {"booktitle", "journal", "howpublished", "school", "publisher"};
 	char text[1000];

@@ -6,15 +6,15 @@
 #include <stdio.h>
 
 /* The i-th entry, or NULL after the last. */
-const char *const *reference_entry(size_t i);
+const char *reference_entry(size_t i);
 
 /* Calls `about` for each plugin and setting that the entry belongs to, until one returns true: "attack fang", "before:
  * nnm". */
-bool reference_any(const char *const *entry, bool (*about)(const void *context, const char *what), const void *context);
+bool reference_any(const char *entry, bool (*about)(const void *context, const char *what), const void *context);
 
 /* Prints the entry for BibTeX. */
-void reference_print(const char *const *entry, FILE *out);
+void reference_print(const char *entry, FILE *out);
 /* Prints "Castro, Liskov: Practical Byzantine Fault Tolerance, OSDI 1999". */
-void reference_print_line(const char *const *entry, FILE *out);
+void reference_print_line(const char *entry, FILE *out);
 
 #endif

@@ -1,7 +1,7 @@
 /* Reads the digits: a canonical Huffman code for the pixels (0 to 16), four bits for each image's label. */
 #include "digits.h"
 
-#include "digits_text.h"
+#include "base/embed.h"
 
 #include <assert.h>
 #include <pthread.h>
@@ -13,8 +13,12 @@
 
 static const unsigned char lengths[LEVELS] = {1, 5, 5, 5, 5, 5, 6, 5, 5, 6, 5, 5, 5, 5, 5, 5, 4};
 
+/* Each character holds six bits, as in base 64, except that `-` replaces `/`. */
+static const unsigned char encoded[] = {
+#embed "digits.txt" suffix(, 0)
+};
+
 struct bits {
-	const char *const *line;
 	const char *at;
 	unsigned value, n_left;
 };
@@ -23,10 +27,8 @@ static unsigned next_bit(struct bits *bits)
 {
 	static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+-";
 	if (bits->n_left == 0) {
-		if (*bits->at == '\0') {
-			bits->at = *++bits->line;
-			assert(bits->at != NULL);
-		}
+		bits->at += strspn(bits->at, "\n");
+		assert(*bits->at != '\0');
 		bits->value = (unsigned)(strchr(digits, *bits->at++) - digits);
 		bits->n_left = 6;
 	}
@@ -58,7 +60,7 @@ static unsigned char levels[DIGITS_ROWS * DIGITS_PIXELS], classes[DIGITS_ROWS];
 
 static void decode(void)
 {
-	struct bits bits = {.line = digits_text, .at = digits_text[0]};
+	struct bits bits = {.at = (const char *)encoded};
 	for (size_t i = 0; i < DIGITS_ROWS; i++) {
 		unsigned label = 0;
 		for (size_t k = 0; k < DIGITS_PIXELS; k++) {
