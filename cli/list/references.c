@@ -24,8 +24,7 @@ static bool field(const char *entry, const char *name, char *out, size_t size)
 {
 	size_t n = strlen(name), length = 0;
 	while (*entry != '}' &&
-		(strncmp(entry, "  ", 2) != 0 || strncmp(entry + 2, name, n) != 0 ||
-			strncmp(entry + 2 + n, " = ", 3) != 0)) {
+		(strncmp(entry, "  ", 2) != 0 || strncmp(entry + 2, name, n) != 0 || strncmp(entry + 2 + n, " = ", 3) != 0)) {
 		entry = embedded_next_line(entry);
 	}
 	if (*entry == '}') {
