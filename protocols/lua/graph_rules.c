@@ -6,7 +6,6 @@
 
 #define KEPT_BYTES_MAX (UINT64_C(64) << 20) /* of the fields in all kept blocks, for each validator */
 #define FIELDS_BYTES_MAX 100000000
-#define USUAL_PAUSE 200 /* of Lua's collector of garbage */
 
 const char *const graph_hook_names[HOOKS] = {"leader", "ready", "may_advance", "fields", "valid", "header", "added"};
 
@@ -324,7 +323,7 @@ void scripted_graph_start(struct node *node)
 	if (state->failed) {
 		return;
 	}
-	lua_gc(state->lua, LUA_GCSETPAUSE, USUAL_PAUSE); /* the graph itself needs little memory */
+	script_collect_often(state->script); /* the graph itself needs little memory */
 	lua_pushcfunction(state->lua, find_hooks);
 	scripted_call(node, 0);
 	bool is_certified = scripted_protocol_of(node)->is_certified;

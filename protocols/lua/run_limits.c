@@ -15,7 +15,6 @@
 #define ENGINE_BYTES_MAX ((uint64_t)1 << 30)
 /* Small scripts collect their garbage seldom. Many of them together return to Lua's usual pause. */
 #define GARBAGE_MATTERS_BYTES ((uint64_t)128 << 20)
-#define USUAL_PAUSE 200
 
 void scripted_note_advance(struct node *node)
 {
@@ -74,7 +73,7 @@ bool scripted_count_call(struct node *node, char why[SCRIPT_WHY])
 	state->counted_bytes = bytes;
 	state->encoded_bytes = 0;
 	if (scripted_run_of(node)->script_bytes > GARBAGE_MATTERS_BYTES) {
-		lua_gc(script_lua(state->script), LUA_GCSETPAUSE, USUAL_PAUSE);
+		script_collect_often(state->script);
 	}
 	return add_work(node, script_steps(state->script), why);
 }

@@ -18,6 +18,16 @@
 #define LONG_PAUSE 400                       /* in percent of the memory in use after a collection */
 #define USUAL_PAUSE 200
 
+/* This only stores a number. It returns false during a collection. */
+static bool set_pause(lua_State *lua, int percent)
+{
+#if LUA_VERSION_NUM == 504
+	return lua_gc(lua, LUA_GCSETPAUSE, percent) >= 0;
+#else
+	return lua_gc(lua, LUA_GCPARAM, LUA_GCPPAUSE, percent) >= 0;
+#endif
+}
+
 /* List i has blocks of 16 i bytes. */
 static size_t list_of(size_t size)
 {
@@ -110,8 +120,7 @@ void *script_allocate(void *data, void *old, size_t old_size, size_t size)
 	}
 	script->bytes += size - old_size;
 	if (script->bytes > SMALL_SCRIPT_BYTES && !script->is_large) {
-		/* This only stores a number, and fails during a collection. */
-		script->is_large = lua_gc(script->lua, LUA_GCSETPAUSE, USUAL_PAUSE) >= 0;
+		script->is_large = set_pause(script->lua, USUAL_PAUSE);
 	}
 	if (old == NULL) {
 		return take(script, size);
@@ -126,7 +135,12 @@ void *script_allocate(void *data, void *old, size_t old_size, size_t size)
 
 void script_collect_seldom(struct script *script)
 {
-	lua_gc(script->lua, LUA_GCSETPAUSE, LONG_PAUSE);
+	set_pause(script->lua, LONG_PAUSE);
+}
+
+void script_collect_often(struct script *script)
+{
+	set_pause(script->lua, USUAL_PAUSE);
 }
 
 void script_free_chunks(struct script *script)

@@ -1,13 +1,11 @@
-/* Meson runs this program: does Lua's static library belong to its headers, and does it accept the same scripts as on
- * other systems? With LUA_COMPAT_5_3, `a <= b` is `not (b < a)` if a metatable has only `__lt`. */
-#include <lauxlib.h>
-#include <lualib.h>
+/* Meson runs this program: does Lua's static library belong to its headers, and does synod know their version? */
+#include <lua.h>
 #include <stdio.h>
 #include <string.h>
 
 int main(void)
 {
-	if (LUA_VERSION_NUM != 504) {
+	if (LUA_VERSION_NUM != 504 && LUA_VERSION_NUM != 505) {
 		printf("comes with the headers of %s", LUA_RELEASE);
 		return 1;
 	}
@@ -15,12 +13,5 @@ int main(void)
 		printf("is not %s, the version of the headers", LUA_RELEASE);
 		return 1;
 	}
-	lua_State *lua = luaL_newstate();
-	luaopen_base(lua);
-	int failed = luaL_dostring(lua, "local t = setmetatable({}, {__lt = rawequal}) return t <= t");
-	lua_close(lua);
-	if (failed) {
-		printf("was built without -DLUA_COMPAT_5_3");
-	}
-	return failed;
+	return 0;
 }

@@ -73,35 +73,79 @@ int script_follow(lua_State *lua, const uint32_t *instruction)
 }
 
 /* --- The lines with code. Lua tells them only for functions that exist as values, so they are read from the output of lua_dump,
- * whose format is the same in all releases of Lua 5.4. --- */
+ * whose format is fixed within Lua 5.4, and within Lua 5.5. --- */
 
-static_assert(LUA_VERSION_NUM == 504, "the format of compiled code is that of Lua 5.4");
-#define HEADER_BYTES (16 + sizeof(lua_Integer) + sizeof(lua_Number))
+static_assert(LUA_VERSION_NUM == 504 || LUA_VERSION_NUM == 505, "each version has its own format of compiled code");
+static constexpr bool IS_5_4 = LUA_VERSION_NUM == 504;
+#define HEADER_BYTES ((IS_5_4 ? 16 : 25) + sizeof(lua_Integer) + sizeof(lua_Number))
 #define ABSOLUTE_LINE 0x80 /* in place of the difference to the previous instruction's line */
+#define INTEGER_CONSTANT LUA_TNUMBER /* a float has a further bit */
 #define LINES_MAX (FILE_BYTES_MAX + 2)
-enum { OP_MMBIN = 46, OP_MMBINK = 48, OP_CLOSE = 54, OP_JMP = 56, OP_TAILCALL = 69, OP_VARARGPREP = 81 };
+enum { OP_MMBIN = 46, OP_MMBINK = 48, OP_CLOSE = 54, OP_JMP = 56, OP_TAILCALL = 69, OP_VARARGPREP = IS_5_4 ? 81 : 83 };
 
+/* Each byte has seven bits. The eighth marks the last byte in Lua 5.4, and the other bytes in Lua 5.5. */
 static size_t read_size(const uint8_t **at)
 {
 	size_t size = 0;
 	do {
 		size = size << 7 | (**at & 0x7f);
-	} while ((*(*at)++ & 0x80) == 0);
+	} while ((*(*at)++ >= 0x80) != IS_5_4);
 	return size;
 }
 
 static void skip_string(const uint8_t **at)
 {
 	size_t size = read_size(at);
-	*at += size == 0 ? 0 : size - 1;
+	if (IS_5_4) {
+		*at += size == 0 ? 0 : size - 1;
+	} else if (size == 0) {
+		read_size(at); /* the index of an earlier string */
+	} else {
+		*at += size;
+	}
+}
+
+/* Lua 5.5 aligns arrays of 32-bit words. The dump itself begins at an aligned address. */
+static void skip_padding(const uint8_t **at)
+{
+	*at += IS_5_4 ? 0 : -(uintptr_t)*at % sizeof(uint32_t);
 }
 
 /* Returns the first element of an array, and sets their number. */
 static const uint8_t *read_array(const uint8_t **at, size_t element_bytes, size_t *n)
 {
 	*n = read_size(at);
+	if (element_bytes == sizeof(uint32_t)) {
+		skip_padding(at);
+	}
 	*at += *n * element_bytes;
 	return *at - *n * element_bytes;
+}
+
+static void skip_constant(const uint8_t **at)
+{
+	const int tag = *(*at)++, type = tag & 0xf;
+	if (tag == INTEGER_CONSTANT && !IS_5_4) {
+		read_size(at);
+	} else if (type == LUA_TNUMBER) {
+		*at += sizeof(lua_Number);
+	} else if (type == LUA_TSTRING) {
+		skip_string(at);
+	}
+}
+
+/* Reads a pair of an instruction's index and its line, and returns the line. */
+static size_t read_absolute_line(const uint8_t **at)
+{
+	if (IS_5_4) {
+		read_size(at);
+		return read_size(at);
+	}
+	uint32_t pair[2];
+	skip_padding(at);
+	memcpy(pair, *at, sizeof(pair));
+	*at += sizeof(pair);
+	return pair[1];
 }
 
 static unsigned operation(const uint8_t *code, size_t i)
@@ -122,29 +166,29 @@ static bool is_own_step(const uint8_t *code, size_t i, size_t n)
 static void read_function(const uint8_t **at, bool *has_code)
 {
 	size_t n;
-	skip_string(at);
+	if (IS_5_4) {
+		skip_string(at); /* the name of the file */
+	}
 	size_t line = read_size(at);
 	read_size(at);
 	*at += 3;
 	const uint8_t *code = read_array(at, sizeof(uint32_t), &n);
 	for (size_t n_constants = read_size(at); n_constants > 0; n_constants--) {
-		int type = *(*at)++ & 0xf;
-		*at += type == LUA_TNUMBER ? sizeof(lua_Number) : 0;
-		if (type == LUA_TSTRING) {
-			skip_string(at);
-		}
+		skip_constant(at);
 	}
 	read_array(at, 3, &n); /* the upvalues */
 	for (size_t n_functions = read_size(at); n_functions > 0; n_functions--) {
 		read_function(at, has_code);
+	}
+	if (!IS_5_4) {
+		skip_string(at); /* the name of the file */
 	}
 	const uint8_t *differences = read_array(at, 1, &n);
 	read_size(at);
 	for (size_t i = 0; i < n; i++) {
 		line += (size_t)(int8_t)differences[i];
 		if (differences[i] == ABSOLUTE_LINE) {
-			read_size(at);
-			line = read_size(at);
+			line = read_absolute_line(at);
 		}
 		assert(line < LINES_MAX);
 		has_code[line] |= is_own_step(code, i, n);

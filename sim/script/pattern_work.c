@@ -42,7 +42,7 @@ static bool in_class(unsigned char c, unsigned char letter)
 	if (found == NULL && tolower(letter) != 'z') {
 		return c == letter;
 	}
-	bool is = found == NULL ? c == 0 : tests[found - letters](c) != 0; /* Lua 5.4 may still know 5.1's %z */
+	bool is = found == NULL ? c == 0 : tests[found - letters](c) != 0; /* Lua may still know 5.1's %z */
 	return is != (isupper(letter) != 0);
 }
 

@@ -14,7 +14,7 @@ bool script_is_possible(char why[256])
 		fclose(mark);
 	}
 	snprintf(why, 256,
-		"this needs Lua, and synod was built without it: put https://www.lua.org/ftp/lua-5.4.8.tar.gz into "
+		"this needs Lua, and synod was built without it: put https://www.lua.org/ftp/lua-5.5.1.tar.gz into "
 		"subprojects/packagecache/ of synod's sources, and run `./dev build`");
 	return false;
 }

@@ -6,5 +6,5 @@ foreach name : '''api auxlib baselib code corolib ctype debug do dump func gc le
   sources += 'src/l' + name + '.c'
 endforeach
 archive = static_library('lua', sources, override_options: ['b_lto=false', 'b_sanitize=none'],
-  c_args: ['-DLUA_COMPAT_5_3', '-DLUA_USE_POSIX', '-ffp-contract=off'])
+  c_args: ['-DLUA_USE_POSIX', '-ffp-contract=off'])
 headers = declare_dependency(include_directories: include_directories('src', is_system: true))
