@@ -2,11 +2,13 @@
 # What the scripts of `./dev dist` and `./dev arm` share: the cache, Debian's packages, conda-forge's tools, and checks.
 # They start in the root of the repository. A processor is named x86_64 or aarch64.
 
-cache=${SYNOD_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/synod}
-tools=$cache/tools-gcc-16
-dist=$PWD/build/dist
 version=$(sed -n "s/^  version: '\(.*\)',/\1/p" meson.build)
-suite=bookworm # Debian 12, whose libraries also make the reference results
+# Each version has its own cache, so that it is built with the latest tools and libraries.
+cache=${SYNOD_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/synod}/$version
+tools=$cache/tools
+dist=$PWD/build/dist
+binary_suite=bookworm # Debian 12, since the static libraries of later releases need a newer glibc than 2.28
+source_suite=trixie   # the latest release of Debian
 
 say() {
 	printf '%s\n' "dev: $*" >&2
@@ -62,7 +64,8 @@ read_package_lists() {
 	mkdir -p lists/partial archives/partial
 	touch status
 	address=$(mirror)
-	printf "%s [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $address $suite main\n" deb deb-src >sources.list
+	printf "%s [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $address %s main\n" \
+		deb "$binary_suite" deb-src "$binary_suite" deb-src "$source_suite" >sources.list
 	apt_for "$1" update
 }
 
@@ -77,8 +80,8 @@ from_conda() {
 
 # These compilers link against glibc 2.28.
 need_conda_tools() {
-	once "$tools" from_conda python=3.12 auditwheel patchelf meson-python python-build wheel pip actionlint \
-		gxx_impl_linux-64=16 gxx_impl_linux-aarch64=15 sysroot_linux-64=2.28 sysroot_linux-aarch64=2.28
+	once "$tools" from_conda python auditwheel patchelf meson-python python-build wheel pip actionlint \
+		gxx_impl_linux-64=16 gxx_impl_linux-aarch64 sysroot_linux-64=2.28 sysroot_linux-aarch64=2.28
 }
 
 # The words that start a program for PROCESSOR with glibc 2.28 under qemu, or none on a machine with that processor.

@@ -60,7 +60,7 @@ bool build_module(const struct archive_program *program, const char *folder, con
 	arguments[n] = NULL;
 	int status = files.gl_pathc == 0 ? 1 : run_program(folder, temporary, arguments, false, INFINITY);
 	if (status == -1) {
-		program->complain("modules need the C compiler `cc`, which was not found (Debian: gcc)");
+		program->complain("modules need the C compiler `cc`, which was not found (GCC 16 or clang 22)");
 	} else if (status != 0) {
 		program->complain("the module in %s cannot be compiled", strrchr(folder, '/') + 1);
 	}

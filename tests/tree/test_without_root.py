@@ -17,7 +17,7 @@ chmod +x "$4"/bin/*
 with tempfile.TemporaryDirectory() as folder:
     top = Path(folder).resolve()
     (top / "bin").mkdir()
-    for name in "cat chmod cp dirname env grep id ls mkdir mv rm sed".split():
+    for name in "cat chmod cp dirname env grep id ln ls mkdir mv rm sed".split():
         (top / "bin" / name).symlink_to(shutil.which(name))
     for name in ["dev", "environment.yml"]:
         shutil.copy(Path(sys.argv[1], name), top)
@@ -64,4 +64,5 @@ with tempfile.TemporaryDirectory() as folder:
         assert build().returncode == 0
         assert (top / "compiler").read_text().strip() == chosen, (gcc, missing)
         assert (top / "build-conda").exists() == (chosen == "gcc")
+        assert (top / "build-cc/cc").resolve().name == ("clang-22" if chosen == "clang-22" else "cc")
 print("[  PASSED  ] 1 test(s).")

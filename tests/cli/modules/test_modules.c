@@ -4,8 +4,7 @@
 
 #include "base/poison.h"
 
-/* Users compile modules with whichever compiler they have, so the installed headers and sources stay valid C11. */
-#define CC "cc -std=gnu11 -O1 -shared -fPIC $(pkg-config --cflags synod) "
+#define CC "cc -O1 -shared -fPIC $(pkg-config --cflags synod) "
 
 static const char small[] = "validators: 4\nprotocol: my-streamlet\nworkload: my-ledger\nstop: {items: 20}\n"
 							"network: {latency: 10 ms}\nsweep: {workload.conflict: [0, 1]}\n";
@@ -323,8 +322,9 @@ TEST(headers_lack_nothing)
 #endif
 	expect(
 		"i=$(dirname $(find $DESTDIR -name module.h))/..; nm -D $INSTALLED >seen; "
+		"keep=-fkeep-inline-functions; ! cc --version | grep -q clang || keep=-femit-all-decls; "
 		"for h in $(find $i -name '*.h'); do "
-		"cc -fkeep-inline-functions -w -O0 -c $(pkg-config --cflags synod) -x c $h -o h.o && nm -u h.o; done >used; "
+		"cc $keep -w -O0 -c $(pkg-config --cflags synod) -x c $h -o h.o && nm -u h.o; done >used; "
 		"for s in $(awk '{print $2}' used | grep '^[a-z].*_' | sort -u); do " /* ours */
 		"! grep -rqw $s $i || grep -qw $s seen || echo $s is hidden; done >hidden; grep -q arena used && ! grep . hidden",
 		0, NULL);
