@@ -13,7 +13,11 @@ exact='(ceil|fabs|floor|fma|fmax|fmin|fmod|frexp|ilogb|ldexp|l?l?round|l?l?rint|
 build_wheel() {
 	libraries=$here/debian/usr/lib/$processor-linux-gnu
 	flags="-isystem $here/debian/usr/include -isystem $here/debian/usr/include/$processor-linux-gnu -B$libraries"
-	cross_file "$processor" "$host-" "$here/debian" "$host-gcc $flags" "$(emulator "$processor")" >"$work/cross.ini"
+	compiler=$host-gcc
+	if [ "$processor" = aarch64 ]; then # conda-forge's GCC for ARM is too old for synod
+		compiler="clang-22 --target=$host --sysroot=$tools/$host/sysroot --gcc-toolchain=$tools"
+	fi
+	cross_file "$processor" "$host-" "$here/debian" "$compiler $flags" "$(emulator "$processor")" >"$work/cross.ini"
 	hidden=$(cd "$libraries" && printf %s: *.a)libhdf5.a
 	# These functions are linked first, before the linker can find the system's.
 	plain=$("$host-nm" "$here/libm/libplain_math.a" | awk '$2 == "T" { printf "-u,%s,", $3 }')

@@ -3,10 +3,8 @@
 
 #include <signal.h>
 
-#ifdef __has_feature
-#if __has_feature(address_sanitizer)
+#ifdef __SANITIZE_ADDRESS__
 #define HAS_OWN_HANDLER /* of SIGSEGV */
-#endif
 #endif
 
 static const char scenario[] = "validators: 3\n"

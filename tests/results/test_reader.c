@@ -264,17 +264,11 @@ static hid_t foreign_file(const char *path, const char *format, int64_t version)
 	return file;
 }
 
-#if __has_attribute(nonstring)
-#define UNTERMINATED __attribute__((nonstring))
-#else
-#define UNTERMINATED
-#endif
-
 struct foreign_row {
 	int32_t run;
 	uint64_t big;
 	float value;
-	UNTERMINATED char wide[9], spaces[6];
+	[[gnu::nonstring]] char wide[9], spaces[6];
 	const char *pointer;
 };
 

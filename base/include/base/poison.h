@@ -5,12 +5,8 @@
 
 #include <stdbool.h>
 
-#if defined(__SANITIZE_ADDRESS__)
+#ifdef __SANITIZE_ADDRESS__
 #define SIM_POISONS 1
-#elif defined(__has_feature)
-#if __has_feature(address_sanitizer)
-#define SIM_POISONS 1
-#endif
 #endif
 
 /* Should poisoned memory stay poisoned instead of being reused? After reuse, a late access would read another

@@ -197,8 +197,7 @@ TEST(floats_give_the_same_bits_on_every_processor)
 {
 	assert_stored_loss();
 #if defined(__x86_64__) && defined(__linux__)
-	/* The compiler's library has the processor's features in the last of four words. Clang 14 crashes if they are
-	 * declared. */
+	/* The compiler's library has the processor's features in the last of four words. */
 	volatile unsigned *processor;
 	__asm__("lea __cpu_model(%%rip), %0" : "=r"(processor));
 	const struct kernels_single *(*volatile find_path)(void) = kernels_single;
