@@ -10,7 +10,7 @@ if [ ! -e "$prefix/complete" ]; then
 		echo "PyTorch and Jupyter are installed with micromamba: put this program into PATH" >&2
 		exit 3
 	fi
-	micromamba create -q -y -p "$prefix" --override-channels -c conda-forge python=3.13 pytorch-cpu torchvision \
+	micromamba create -q -y -p "$prefix" --override-channels -c conda-forge 'python>=3.14' pytorch-cpu torchvision \
 		scikit-learn pandas cloudpickle networkx matplotlib-base seaborn-base nbclient ipykernel
 	touch "$prefix/complete"
 fi
