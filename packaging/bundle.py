@@ -27,7 +27,9 @@ The source of synod, with the scripts that have built this package, is the file 
 source of GSL is in the files gsl_*. `./dev dist` writes both beside the packages. If you pass a package on, pass them
 on too.
 
-These parts are from Debian 12. There, `apt-get source NAME=VERSION` gives their sources:
+Lua is compiled from the archive that subprojects/lua.wrap names in synod's source.
+
+These parts are from Debian 12 and 13. There, `apt-get source NAME=VERSION` gives their sources:
 
 {debian}
 
@@ -110,6 +112,8 @@ def main(prefix: Path, libraries: Path, sources: Path, tools: Path) -> None:
     licences.mkdir()
     shutil.copy(PACKAGING / "GPL-3.txt", licences)
     shutil.copyfile(PACKAGING.parent / "debian/copyright", licences / "synod.txt")
+    lua_header = next(sources.parent.glob("source/subprojects/lua-*/src/lua.h")).read_text()
+    (licences / "lua.txt").write_text(lua_header[lua_header.rindex("/***"):lua_header.rindex("#endif")])
     shutil.copyfile(next(tools.glob("share/licenses/gcc*/RUNTIME.LIBRARY.EXCEPTION")), licences / "libstdc++.txt")
     (licences / "README.txt").write_text(ORIGINS.format(
         version=prefix.parent.name.removeprefix("synod-").removesuffix(".data"),

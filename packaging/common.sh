@@ -9,6 +9,8 @@ tools=$cache/tools
 dist=$PWD/build/dist
 binary_suite=bookworm # Debian 12, since the static libraries of later releases need a newer glibc than 2.28
 source_suite=trixie   # the latest release of Debian
+# Meson downloads the sources of Lua into this folder, unless they are there already.
+export MESON_PACKAGE_CACHE_DIR="$PWD/subprojects/packagecache"
 
 say() {
 	printf '%s\n' "dev: $*" >&2

@@ -1,25 +1,15 @@
 #!/bin/sh
 # Builds recipe.yaml from the last commit into build/conda/, installs the package, and uses it. `./dev conda` calls it.
-# shellcheck disable=SC2317 # `once` calls the function
 set -eu
 . packaging/common.sh
 
 here=$cache/conda
-processor=$(uname -m)
 channel=$PWD/build/conda
 
-download_sources() {
-	apt_for "$processor" source --tar-only lua5.4 # without Debian's changes
-	tar -xf lua5.4_*.orig.tar.gz
-	mv lua-*/src lua
-}
-
-once "$cache/$processor/apt" read_package_lists "$processor"
-once "$here/sources" download_sources
 once "$here/tools" from_conda rattler-build
 export_commit "$here/source"
 rm -rf "$channel" "$here/installed"
-SYNOD_SOURCES=$here/sources "$here/tools/bin/rattler-build" build --recipe "$here/source/packaging/recipe.yaml" \
+"$here/tools/bin/rattler-build" build --recipe "$here/source/packaging/recipe.yaml" \
 	--channel conda-forge --output-dir "$channel"
 once "$here/installed" from_conda --channel "file://$channel" synod
 build/synod run crash -q --force --set replications=1 -o "$here/ordinary.h5" >/dev/null

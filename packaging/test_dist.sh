@@ -49,10 +49,12 @@ use_program() {
 		synod plot sensors.h5 --kind box --kpi mae --format $format -o figures; test -s figures/box*.$format; done'
 	check "$1: a report" as_user "$2" 'synod report sensors.h5 -o report.html; grep -q "<svg" report.html'
 	check "$1: verify reproduces the ordinary build's linear models and trees" as_user "$2" 'synod verify ordinary.h5'
+	check "$1: a forest, and a protocol in Lua" as_user "$2" 'synod run crash --set replications=1 --set stop.items=20 \
+		--set "sweep={predictor.kind: [forest]}"; synod run textbook-pbft --set protocol=simplex'
 	check "$1: pack and verify" as_user "$2" 'synod pack sensors.h5 --figures figures -o paper.zip; synod verify paper.zip'
 	check "$1: the manual, licences and headers" as_user "$2" 'cd "$(dirname "$(command -v synod)")/.."
 		ls share/doc/synod/docs/guide/tutorial.md share/doc/synod/licences/gsl.txt include/synod/synod/protocol.h
-		ls share/doc/synod/licences/utf8proc.txt share/doc/synod/protocols/streamlet.c
+		ls share/doc/synod/licences/utf8proc.txt share/doc/synod/licences/lua.txt share/doc/synod/protocols/streamlet.c
 		! grep /usr/local share/pkgconfig/synod.pc'
 	check "$1: a copy of Raft compiles and runs" use_copy "$2"
 	check "$1: a link to gnuplot" as_user "$2" 'ln -s "$(dirname "$(command -v synod)")/../lib/synod/gnuplot"; ./gnuplot --version'
@@ -60,8 +62,9 @@ use_program() {
 
 given=$(mktemp -d)
 trap 'rm -rf "$given"' EXIT
+# Forests are left out, because they depend on the version of XGBoost, and the packages have another one than Debian 12.
 build/synod run crash -q --set replications=1 --set stop.items=100 -o "$given/ordinary.h5" \
-	--set 'sweep={predictor.kind: [linear, ridge, trees, forest, gp]}' >/dev/null
+	--set 'sweep={predictor.kind: [linear, ridge, trees, gp]}' >/dev/null
 sed -n '/^```python/,/^```$/{/^```/!p;/^```$/q}' README.md >"$given/readme.py"
 cat >>"$given/readme.py" <<'END'
 result.plot(kind="box", kpi="mae").save("python.svg")
