@@ -1,6 +1,7 @@
 /* Scripts: rules in Lua, their limits, and what they can't reach. */
 #include "sim/real.h"
 #include "sim/script.h"
+#include "sim/script_lines.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -105,7 +106,7 @@ TEST(loops_and_memory_are_limited)
 	assert_rule("function rule()\nwhile true do pcall(rule) end end", 0, endless);
 	assert_rule("function rule() local text = 'x'\nwhile true do text = text .. text end end", 0,
 		":2: the script needs more than 256 MiB");
-	assert_rule("function rule() local list = {}\n\nfor i = 1, 1 << 24 do list[i] = i end end", 0,
+	assert_rule("function rule() local list = {}\n\nfor i = 1, 1 << 25 do list[i] = i end end", 0,
 		":3: the script needs more than 256 MiB");
 }
 
@@ -315,4 +316,34 @@ TEST(a_host_hears_whether_a_script_has_hit_a_limit)
 		assert_int_equal(has_hit_limit, cases[i].hits_limit);
 		arena_finish(&arena);
 	}
+}
+
+static void note_line(void *context, const char *name, int line)
+{
+	char *lines = context;
+	sprintf(lines + strlen(lines), " %d", line);
+}
+
+/* The script has each kind of constant, a repeated text, and a gap of 300 lines, which does not fit into one byte. */
+TEST(the_lines_with_code_are_read_from_the_compiled_script)
+{
+	struct arena arena = {0};
+	char why[SCRIPT_WHY], gap[301] = "", text[700], lines[100] = "";
+	snprintf(text, sizeof(text),
+		"local large, half = 1 << 40, 0.5\n"
+		"-- a comment\n"
+		"function rule(x, ...)\n"
+		"  local name = 'rule'\n"
+		"  if x == nil then\n"
+		"    return -123456789012\n"
+		"  end\n"
+		"%s"
+		"  return #'a text of more than forty bytes, which Lua keeps apart'\n"
+		"end\n",
+		(char *)memset(gap, '\n', sizeof(gap) - 1));
+	const struct script_file *script = script_with(&arena, text, why);
+	assert_non_null(script);
+	script_visit_lines(script, note_line, lines);
+	assert_string_equal(lines, " 1 3 4 5 6 308 309"); /* the function is created at its end, and named at its beginning */
+	arena_finish(&arena);
 }
