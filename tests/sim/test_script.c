@@ -344,6 +344,7 @@ TEST(the_lines_with_code_are_read_from_the_compiled_script)
 	const struct script_file *script = script_with(&arena, text, why);
 	assert_non_null(script);
 	script_visit_lines(script, note_line, lines);
-	assert_string_equal(lines, " 1 3 4 5 6 308 309"); /* the function is created at its end, and named at its beginning */
+	assert_string_equal(
+		lines, " 1 3 4 5 6 308 309"); /* the function is created at its end, and named at its beginning */
 	arena_finish(&arena);
 }

@@ -637,3 +637,10 @@ TEST(ranks_load_them_too)
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);
+
+/* The first flag stands for a compiler whose default is an older language. */
+TEST(modules_are_compiled_as_c23)
+{
+	write_file("recent.c", "#include <synod/protocol.h>\nconstexpr int n = 3;\nstatic_assert(n == 0b11);\n");
+	expect("cc -std=gnu11 -fsyntax-only $(pkg-config --cflags synod) recent.c", 0, NULL);
+}
