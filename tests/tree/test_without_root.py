@@ -8,7 +8,7 @@ from pathlib import Path
 
 CONDA = """#!/bin/sh
 echo "$@" >>installed
-mkdir -p "$4/bin"
+mkdir -p "$4/bin" "$4/lib"
 echo 'mkdir -p build; echo "$LDFLAGS" >build/build.ninja; echo "$CC" >compiler' >"$4/bin/meson"
 echo : >"$4/bin/ninja"
 chmod +x "$4"/bin/*
@@ -44,6 +44,7 @@ with tempfile.TemporaryDirectory() as folder:
     [installed] = (top / "installed").read_text().splitlines()
     assert f"--prefix {top}/build-conda --override-channels --channel conda-forge gcc=16 " in installed
     assert "#" not in installed
+    assert (top / "build-conda/lib/libxgboost.so.0").resolve() == top / "build-conda/lib/libxgboost.so"
     assert f"-rpath,{top}/build-conda/lib" in (top / "build/build.ninja").read_text()
 
     with open(top / "environment.yml", "a") as packages:
