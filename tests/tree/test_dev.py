@@ -26,6 +26,9 @@ assert dev("nothing").returncode == dev("law", "nothing").returncode == dev("wri
 files = dev("map", "SIM/ENGINE", "queue").stdout.split()
 assert files[0] == "sim/engine/" and "queue.c" in files and "disk.c" not in files
 assert dev("map", "ueue").stdout == ""
+for text in (root / "tools/dev/help").iterdir():
+    usage = re.match(r"usage: \./dev ([a-z ]+?) \[", text.read_text())[1].split()
+    assert dev(*usage, "--help").stdout == dev(text.stem, "--help").stdout == text.read_text(), text
 seen = set()
 laws = (root / "tests/laws/laws.txt").read_text()
 sampled = set(re.findall(r"^([a-z]+) \|.* (?:quick|slow|long) \w+\.py", laws, re.M))
