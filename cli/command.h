@@ -62,7 +62,7 @@ static inline const char *option_last(const struct option_values *values)
 
 /* Parses an integer in [min, max] for an option. NULL: the option is absent, and the number stays as it is. Prints an
  * error to stderr on failure. */
-bool option_number(const char *option, const char *text, long long min, long long max, long long *number);
+[[nodiscard]] bool option_number(const char *option, const char *text, long long min, long long max, long long *number);
 
 /* The file that `synod new` writes by default. */
 #define NEW_SCENARIO "scenario.yaml"

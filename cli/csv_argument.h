@@ -14,7 +14,8 @@
 	}
 
 /* Reads the values of these two options into the input. Returns false after an error message. */
-bool table_options_read(const struct option_values values[2], struct table_input *input, struct arena *arena);
+[[nodiscard]] bool table_options_read(
+	const struct option_values values[2], struct table_input *input, struct arena *arena);
 
 /* Prints the error, and returns the exit status. */
 int table_failed(const struct table_input *input);

@@ -6,7 +6,7 @@
 #include "lab.h"
 
 void external_request(const struct node *node, transaction_id transaction, char *out, size_t size);
-bool external_parse(struct node *node, transaction_id transaction, const struct program_answer *answer,
+[[nodiscard]] bool external_parse(struct node *node, transaction_id transaction, const struct program_answer *answer,
 	uint64_t *result, char why[200]);
 void external_answer(struct node *node, transaction_id transaction, uint64_t result);
 void external_fail(struct node *node, const char *why);

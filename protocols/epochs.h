@@ -8,6 +8,8 @@
 
 #include "sim/node.h"
 
+#include <stdckdint.h>
+
 struct epochs {
 	sim_time length_ns;
 	sim_time ahead_ns; /* offset added to the node's clock */
@@ -32,7 +34,7 @@ static inline uint64_t epochs_now(const struct node *node, struct epochs *epochs
 static inline sim_time epochs_begin_ns(const struct epochs *epochs, uint64_t epoch)
 {
 	sim_time begin;
-	if (__builtin_mul_overflow((sim_time)(epoch - 1), epochs->length_ns, &begin)) {
+	if (ckd_mul(&begin, (sim_time)(epoch - 1), epochs->length_ns)) {
 		return SIM_NEVER;
 	}
 	return begin > epochs->ahead_ns ? begin - epochs->ahead_ns : 0;

@@ -10,7 +10,7 @@ char *description_write(
 	const struct results_header *header, const struct table_schema schemas[TABLES_MAX], size_t *n_bytes);
 
 /* The texts point into `bytes`, and the columns are in `arena`. Returns false if the bytes are no description. */
-bool description_read(const char *bytes, size_t n_bytes, struct arena *arena, struct results_header *header,
-	struct table_schema schemas[TABLES_MAX]);
+[[nodiscard]] bool description_read(const char *bytes, size_t n_bytes, struct arena *arena,
+	struct results_header *header, struct table_schema schemas[TABLES_MAX]);
 
 #endif

@@ -7,12 +7,12 @@
 
 /* Reads a number whose decimals follow this mark; '\0': it must be a whole number. Refuses nan, inf and hexadecimal numbers,
  * which data sets do not contain intentionally. */
-bool csv_number(const char *text, char mark, double *out);
+[[nodiscard]] bool csv_number(const char *text, char mark, double *out);
 
 /* Reads a number with any unit, which is not looked up. */
 bool csv_has_unit(const char *text, char mark, double *out, struct written_number *number);
 /* Reads a number with a known unit, such as `20 ms`. */
-bool csv_quantity(const char *text, char mark, double *out, const struct heading_unit **unit);
+[[nodiscard]] bool csv_quantity(const char *text, char mark, double *out, const struct heading_unit **unit);
 
 /* Could the point or comma separate thousands, as in 1.234? */
 bool csv_may_be_thousands(const char *text);

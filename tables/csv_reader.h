@@ -67,7 +67,7 @@ bool csv_fail(struct csv *csv, const struct csv_row *row, const char *format, ..
 
 /* These steps follow each other. False: see notes->error. */
 bool csv_find_stated(struct csv *csv);
-bool csv_read_cells(struct csv *csv);
+[[nodiscard]] bool csv_read_cells(struct csv *csv);
 bool csv_decide_types(struct csv *csv);
 
 static inline bool csv_allows_gaps(const struct csv *csv)

@@ -34,7 +34,7 @@ struct date_form {
 /* The last has no format. */
 extern const struct date_form date_forms[];
 
-enum date_fit date_read(const char *text, const struct date_form *form, struct moment *out);
+[[nodiscard]] enum date_fit date_read(const char *text, const struct date_form *form, struct moment *out);
 
 /* Has the text one of the usual forms? */
 bool date_is_usual(const char *text, bool also_weak);

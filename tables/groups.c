@@ -137,7 +137,7 @@ static bool take_values(
 	}
 	struct written_number number = {0};
 	for (size_t row = 0; row < table->n_rows && csv_text(table, 0, *column) != NULL && *number.unit == '\0'; row++) {
-		number_split(csv_text(table, row, *column), NULL, &number);
+		(void)number_split(csv_text(table, row, *column), NULL, &number); /* text has no unit */
 	}
 	if (typed.unit_origin == UNIT_FROM_CELLS && (typed.row_units == ROW_UNITS_CONVERTED || *number.unit != '\0')) {
 		char *with_unit = arena_alloc(arena, strlen(typed.name) + strlen(typed.unit_text) + sizeof(" ()"));

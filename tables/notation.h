@@ -16,17 +16,18 @@ struct written_number {
 };
 
 /* False if the text is no single number. `unit` may stand before the number, like a currency; NULL: none. */
-bool number_split(const char *text, const char *unit, struct written_number *out);
+[[nodiscard]] bool number_split(const char *text, const char *unit, struct written_number *out);
 
 /* Is the whole text a currency, such as `$`, `US$`, `€` or `CHF`? */
 bool is_currency(const char *text);
 
 /* False if the numeral does not have these marks in their places. */
-bool number_value(const struct written_number *number, struct number_marks marks, double *out);
+[[nodiscard]] bool number_value(const struct written_number *number, struct number_marks marks, double *out);
 /* The same number as a text with all its digits, such as -1234.50. */
-bool number_plain(const struct written_number *number, struct number_marks marks, char plain[NUMERAL_BYTES + 1]);
+[[nodiscard]] bool number_plain(
+	const struct written_number *number, struct number_marks marks, char plain[NUMERAL_BYTES + 1]);
 
 /* Reads `1:30:00`, `-1 days +23:59:58.5`, `2 days, 0:00:01` or `PT1H30M` as seconds. */
-bool duration_read(const char *text, double *seconds);
+[[nodiscard]] bool duration_read(const char *text, double *seconds);
 
 #endif

@@ -111,7 +111,7 @@ bool level_members(char out[LABEL_MAX], const char *list);
 bool names_hold_commas(char *const *names, size_t n);
 
 /* Reads a level that is a number, or counts the elements of a list such as `[0, 1, 2]`. False: it is neither. */
-bool level_number(const char *level, double *number);
+[[nodiscard]] bool level_number(const char *level, double *number);
 
 /* Copies at most max_characters, with an ellipsis if the text is longer. Replaces control characters and invalid UTF-8.
  * `out` has 4 * max_characters + 4 bytes, or LABEL_MAX. */

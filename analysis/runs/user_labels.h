@@ -21,7 +21,7 @@ struct given_names {
 };
 
 /* `names` is zeroed. False: see `error`. */
-bool given_names_read(struct given_names *names, const char *path, struct results_error *error);
+[[nodiscard]] bool given_names_read(struct given_names *names, const char *path, struct results_error *error);
 void given_names_finish(struct given_names *names);
 /* The name of a KPI or key; NULL: it has no other name, or `names` is NULL. */
 const char *given_name(struct given_names *names, const char *what);

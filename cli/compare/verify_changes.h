@@ -27,7 +27,7 @@ struct changes {
 };
 
 /* Reads the value of --tolerance, which may be NULL. Prints an error if it is wrong. */
-bool tolerance_read(const char *text, struct diff_rules *rules);
+[[nodiscard]] bool tolerance_read(const char *text, struct diff_rules *rules);
 
 /* Compares two open files. False, after printing an error: a table cannot be read. Call changes_finish in either case. */
 bool changes_init(struct changes *changes, struct results_file *a, struct results_file *b, struct diff_rules rules);

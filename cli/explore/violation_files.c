@@ -210,7 +210,7 @@ static void draw(const struct shown *shown, bool of_graphs, const char *path, bo
 	if (gnuplot_data != NULL) {
 		struct figures_request drawing = {.gnuplot_data = gnuplot_data, .force = force};
 		struct figure_output place;
-		figure_output_parse(path, &place, &drawing);
+		(void)figure_output_parse(path, &place, &drawing); /* synod has chosen this path */
 		error = (struct results_error){0};
 		good = (of_graphs ? draw_graphs : draw_messages)(shown, &drawing, place.name, &error);
 	}

@@ -92,7 +92,7 @@ struct gasper_block {
 	uint32_t n_known; /* nodes that have added it */
 };
 
-enum gasper_equal_aggregates { GASPER_EQUAL_FORWARD, GASPER_EQUAL_IGNORE };
+enum gasper_equal_aggregates : int { GASPER_EQUAL_FORWARD, GASPER_EQUAL_IGNORE };
 
 struct gasper_settings {
 	struct nakamoto_settings chain; /* must be the first member; interval_ns is a slot */
@@ -103,7 +103,7 @@ struct gasper_settings {
 	bool leak;
 	int64_t keys; /* 0: each node is one validator. The other members belong to keys.h */
 	int64_t peers, subscriptions;
-	int equal_aggregates; /* enum gasper_equal_aggregates */
+	enum gasper_equal_aggregates equal_aggregates;
 	sim_time proposal_delay_ns;
 };
 

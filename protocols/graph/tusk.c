@@ -17,13 +17,13 @@
  * - Votes that arrive after the coin count as well, as in the authors' program. */
 #include "narwhal.h"
 
-enum tusk_coin { COIN_QUORUM, COIN_NEXT_ROUND };
-enum tusk_leader { LEADER_COIN, LEADER_RANDOM };
+enum tusk_coin : int { COIN_QUORUM, COIN_NEXT_ROUND };
+enum tusk_leader : int { LEADER_COIN, LEADER_RANDOM };
 
 struct tusk_settings {
 	struct narwhal_settings narwhal;
-	int coin;   /* enum tusk_coin */
-	int leader; /* enum tusk_leader */
+	enum tusk_coin coin;
+	enum tusk_leader leader;
 };
 
 struct tusk {

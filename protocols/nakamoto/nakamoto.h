@@ -37,7 +37,7 @@ enum nakamoto_seen { NAKAMOTO_SEEN, NAKAMOTO_SEEN_FIRST, NAKAMOTO_SEEN_LAST };
 #define NAKAMOTO_HEADER_BYTES 80
 #define NAKAMOTO_ID_BYTES 32
 
-enum nakamoto_rule {
+enum nakamoto_rule : int {
 	NAKAMOTO_LONGEST, /* of equally long chains, the first one seen */
 	NAKAMOTO_GHOST,
 	NAKAMOTO_LONGEST_BY_ID, /* of equally long chains, the one whose last block has the smallest id */
@@ -79,7 +79,7 @@ struct nakamoto_rules {
 
 struct nakamoto_settings {
 	PLANTED_MEMBER
-	int rule;                           /* enum nakamoto_rule */
+	enum nakamoto_rule rule;
 	const struct nakamoto_rules *rules; /* NULL: `rule` decides */
 	int64_t batch, confirmations;
 	bool by_miners; /* `confirmations` counts different miners, not blocks */

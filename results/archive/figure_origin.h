@@ -16,7 +16,8 @@ struct drawn_figure {
 };
 
 /* Reads the script. False: `synod plot` has not made it, or an option is not one that only changes what a figure shows. */
-bool drawn_figure_read(const struct archive_program *program, const char *script, struct drawn_figure *figure);
+[[nodiscard]] bool drawn_figure_read(
+	const struct archive_program *program, const char *script, struct drawn_figure *figure);
 
 /* A filter for `scandir` that accepts the scripts of figures. */
 struct dirent;

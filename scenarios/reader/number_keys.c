@@ -26,7 +26,7 @@ static bool take_number(const struct param *param, const void *at, struct number
 		.least = param->min,
 		.most = param_has_max(param) ? param->max : (double)INFINITY,
 		.is_by_validator = each != NULL && each->n > 0};
-	param_number(is_range ? PARAM_DURATION : param->kind, at, &key->value);
+	(void)param_number(is_range ? PARAM_DURATION : param->kind, at, &key->value);
 	if (key->value >= (double)INT64_MAX || (param->kind == PARAM_BANDWIDTH && key->value == 0)) {
 		key->value = INFINITY;
 	}

@@ -8,11 +8,11 @@
  * this knowledge too late. Source: [miller2016]. */
 #include "fault_common.h"
 
-enum asynchrony_schedule { AGAINST_LEADERS, AT_RANDOM };
+enum asynchrony_schedule : int { AGAINST_LEADERS, AT_RANDOM };
 
 struct fault_asynchrony {
 	struct fault_common common;
-	int schedule; /* enum asynchrony_schedule */
+	enum asynchrony_schedule schedule;
 	sim_time delay_ns;
 };
 

@@ -14,13 +14,13 @@
 
 #include "sim/message_format.h"
 
-enum chaos_unit { PER_VIEW, PER_INSTANCE, PER_MESSAGE };
+enum chaos_unit : int { PER_VIEW, PER_INSTANCE, PER_MESSAGE };
 
 struct fault_chaos {
 	struct fault_common common;
 	sim_time timeout_ns;
 	double steps, cuts, hides, deciders, late, restarts, requests;
-	int per; /* enum chaos_unit */
+	enum chaos_unit per;
 	int64_t variant;
 	const struct message_format *formats;
 };

@@ -25,7 +25,7 @@ struct field_change {
 };
 
 /* False: the text has another form. */
-bool field_change_read(const char *text, struct field_change *change);
+[[nodiscard]] bool field_change_read(const char *text, struct field_change *change);
 /* Changes a copy that `node` is about to send. False: the message has no such field, or it can't be changed. */
 bool field_change_apply(
 	struct field_change *change, struct node *node, struct message *copy, const struct message_format *formats);

@@ -611,7 +611,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	prepare_fields(world, state);
 	state->changes = rule->with.n == 0 ? NULL : arena_array(&world->arena, struct field_change, rule->with.n);
 	for (size_t i = 0; i < rule->with.n; i++) {
-		field_change_read(rule->with.names[i], &state->changes[i]);
+		(void)field_change_read(rule->with.names[i], &state->changes[i]); /* checked with the scenario */
 	}
 	if (rule->action == RULE_RESTART || rule->action == RULE_CRASH) {
 		world->may_crash = true;

@@ -15,7 +15,8 @@ struct evaluation {
 
 void eval_print_row(const struct evaluation *it, const double *row, uint32_t dims);
 /* array.c: reads the participants from the input, which is a table or an array. */
-bool eval_read(const struct evaluation *it, const struct participants_request *wanted, struct participants *out);
+[[nodiscard]] bool eval_read(
+	const struct evaluation *it, const struct participants_request *wanted, struct participants *out);
 /* Resolves `auto` in the settings for n participants, and checks them. */
 bool eval_complete(const struct evaluation *it, const struct plugin_value *rule, uint32_t n, uint32_t n_faulty);
 

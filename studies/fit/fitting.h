@@ -18,10 +18,10 @@ bool column_is_of_cluster(const struct fit *fit, size_t column);
 
 /* --- measured_rows.c and fitted_keys.c. Functions that return false have written the table's error. --- */
 
-bool measured_rows_read(struct fit *fit);
+[[nodiscard]] bool measured_rows_read(struct fit *fit);
 /* Reads the request's `rows` and `keys`. */
 bool fitted_rows_choose(struct fit *fit);
-bool fitted_keys_read(struct fit *fit);
+[[nodiscard]] bool fitted_keys_read(struct fit *fit);
 /* Copies the next item of a list with commas, without the blanks around it, and advances the list. NULL: there is none. */
 char *list_take(struct arena *arena, const char **list);
 

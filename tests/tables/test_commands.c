@@ -47,7 +47,7 @@ static void expect_groups(const char *text, const char *rows, const char *words)
 	struct reading reading;
 	struct groups groups = {0};
 	reading_init(&reading, text);
-	groups_read(&reading.input, &request, &groups, &reading.arena);
+	(void)groups_read(&reading.input, &request, &groups, &reading.arena);
 	for (size_t i = 0, n = 0; i < groups.n_rows; i++) {
 		n += (size_t)snprintf(reading.rows + n, sizeof(reading.rows) - n, "%s;", groups.cells[i * groups.n_columns]);
 	}
@@ -60,7 +60,7 @@ static void expect_values(const char *text, const char *rows, const char *words)
 	struct reading reading;
 	struct participants read = {0};
 	reading_init(&reading, text);
-	participants_read(&reading.input, &request, &read, &reading.arena);
+	(void)participants_read(&reading.input, &request, &read, &reading.arena);
 	for (size_t i = 0, n = 0; i < (size_t)read.n * read.dims; i++) {
 		n += (size_t)snprintf(
 			reading.rows + n, sizeof(reading.rows) - n, "%g%c", read.values[i], (i + 1) % read.dims == 0 ? ';' : ',');

@@ -107,7 +107,7 @@ void curves_finish(struct curves *curves);
 /* Reads samples from columns of a table. The first column is x, and at most CURVES_VALUES others are values, NaN if a
  * column is missing. The first n_needed columns must exist, and rows in which one is undefined are left out. False: the
  * table or a column is missing, and `error` is as after job_table. */
-bool curves_read(struct curves *curves, const char *table, const char *const *columns, size_t n_needed,
+[[nodiscard]] bool curves_read(struct curves *curves, const char *table, const char *const *columns, size_t n_needed,
 	size_t n_columns, struct results_error *error);
 
 /* Assigns the runs to the curves of n_rows rows of panels. False: see `error`. O(n log n). */

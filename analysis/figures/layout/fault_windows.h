@@ -25,7 +25,8 @@ void fault_windows_add(
 	struct fault_windows *windows, size_t row, double time_s, int64_t node, const char *name, enum fault_phase phase);
 
 /* Reads the table; nothing where the file has none. False: error says why. O(rows of the table). */
-bool fault_windows_read(struct fault_windows *windows, const struct frame *frame, struct results_error *error);
+[[nodiscard]] bool fault_windows_read(
+	struct fault_windows *windows, const struct frame *frame, struct results_error *error);
 void fault_windows_finish(struct fault_windows *windows);
 
 /* The windows that at least half of the runs in this panel have at the same times, in order. The caller frees them. */

@@ -31,7 +31,8 @@ struct table_input; /* tables/input.h */
 
 /* Reads a log. The names of its clients begin with `clients`; NULL: they are c0 or client0 and so on. All memory comes from
  * the arena. False: see input->error. */
-bool message_log_read(struct table_input *input, const char *clients, struct message_log *log, struct arena *arena);
+[[nodiscard]] bool message_log_read(
+	struct table_input *input, const char *clients, struct message_log *log, struct arena *arena);
 
 #define CALIBRATE_LEAST 100 /* received messages that an estimate needs */
 

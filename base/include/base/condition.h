@@ -14,7 +14,7 @@ struct condition {
 };
 
 /* False: the text has another form. */
-bool condition_parse(const char *text, struct condition *out);
+[[nodiscard]] bool condition_parse(const char *text, struct condition *out);
 /* False for NaN. The condition must have a sign. */
 bool condition_holds(const struct condition *condition, double value);
 

@@ -48,7 +48,7 @@ const struct param *param_find(const struct param *table, const char *name);
 size_t param_size(enum param_kind kind);
 
 /* Converts a number, or the index of a switch or choice, to a double. False for values of other kinds. */
-bool param_number(enum param_kind kind, const void *value, double *out);
+[[nodiscard]] bool param_number(enum param_kind kind, const void *value, double *out);
 
 /* Returns the list of values by validator for a parameter whose single value is at `value`. NULL: the
  * parameter has no such list. */

@@ -31,20 +31,20 @@ enum quantity_problem {
 
 /* Splits a text into number and unit. False if the text does not begin with a number whose digits fit into an
  * int64. */
-bool quantity_split(const char *text, struct quantity *out);
+[[nodiscard]] bool quantity_split(const char *text, struct quantity *out);
 
-enum quantity_problem quantity_integer(const char *text, int64_t *out);
-enum quantity_problem quantity_real(const char *text, double *out);
-enum quantity_problem quantity_percent(const char *text, double *out); /* also accepts `2 %` for 0.02 */
+[[nodiscard]] enum quantity_problem quantity_integer(const char *text, int64_t *out);
+[[nodiscard]] enum quantity_problem quantity_real(const char *text, double *out);
+[[nodiscard]] enum quantity_problem quantity_percent(const char *text, double *out); /* also accepts `2 %` for 0.02 */
 /* In ns, rounded to the nearest integer. */
-enum quantity_problem quantity_duration(const char *text, sim_time *out);
-enum quantity_problem quantity_bytes(const char *text, int64_t *out);
+[[nodiscard]] enum quantity_problem quantity_duration(const char *text, sim_time *out);
+[[nodiscard]] enum quantity_problem quantity_bytes(const char *text, int64_t *out);
 /* Events per second. */
-enum quantity_problem quantity_rate(const char *text, double *out);
+[[nodiscard]] enum quantity_problem quantity_rate(const char *text, double *out);
 /* bit/s. */
-enum quantity_problem quantity_bandwidth(const char *text, double *out);
+[[nodiscard]] enum quantity_problem quantity_bandwidth(const char *text, double *out);
 /* In units of 10^-18 ether, which is also the meaning of a plain number; between -MONEY_MAX and MONEY_MAX. */
-enum quantity_problem quantity_amount(const char *text, money *out);
+[[nodiscard]] enum quantity_problem quantity_amount(const char *text, money *out);
 
 /* The units of each quantity, for messages and spelling suggestions. */
 extern const char *const duration_units[]; /* each ends with NULL */

@@ -9,6 +9,8 @@
 
 #include "sim/types.h"
 
+#include <stdckdint.h>
+
 #pragma GCC visibility push(default)
 
 __extension__ typedef __int128 money;
@@ -21,7 +23,7 @@ __extension__ typedef __int128 money;
 static inline bool money_add(money *sum, money by)
 {
 	money result;
-	if (__builtin_add_overflow(*sum, by, &result)) {
+	if (ckd_add(&result, *sum, by)) {
 		return false;
 	}
 	*sum = result;
@@ -32,7 +34,7 @@ static inline bool money_add(money *sum, money by)
 static inline bool money_times(money a, money b, money *product)
 {
 	money result;
-	if (__builtin_mul_overflow(a, b, &result)) {
+	if (ckd_mul(&result, a, b)) {
 		return false;
 	}
 	*product = result;

@@ -156,8 +156,8 @@ enum table_id results_find_table(const struct results_file *file, const char *na
 uint64_t results_n_rows(const struct results_file *file, enum table_id table);
 
 /* Replaces the block's rows by n_rows rows of the table, beginning with `first`. */
-bool results_read(struct results_file *file, enum table_id table, uint64_t first, size_t n_rows, struct block *block,
-	struct results_error *error);
+[[nodiscard]] bool results_read(struct results_file *file, enum table_id table, uint64_t first, size_t n_rows,
+	struct block *block, struct results_error *error);
 /* Index of a column by name, or -1. */
 int schema_find(const struct table_schema *schema, const char *name);
 /* A column of texts in /runs has this prefix if a KPI of a module or a script has its name. */

@@ -2,11 +2,9 @@
 #ifndef MACHINE_PRESETS_H
 #define MACHINE_PRESETS_H
 
+#include "scenarios/scenario.h"
 #include "sim/node.h"
 #include "sim/param.h"
-
-/* In the order of the choices of `node.crypto`. */
-enum crypto { CRYPTO_NONE, CRYPTO_ED25519, CRYPTO_BLS12_381, CRYPTO_SECP256K1, CRYPTO_N };
 
 struct machine {
 	int64_t cores;

@@ -129,11 +129,11 @@ static bool finish_slowest(
 	}
 	bool alike = true;
 	double first, most, number;
-	param_number(param->kind, values, &first);
+	(void)param_number(param->kind, values, &first);
 	most = first;
 	memcpy(slowest, values, size);
 	for (size_t i = 1; i < list->n; i++) {
-		param_number(param->kind, values + i * size, &number);
+		(void)param_number(param->kind, values + i * size, &number);
 		alike &= number == first;
 		if (param->kind == PARAM_DURATION ? number > most : number < most) {
 			most = number;

@@ -145,7 +145,7 @@ static struct csv_file *csv_file(struct reader *reader, const char *path, struct
 		return NULL;
 	}
 	if (tree_get(place->map, "missing") != NULL) { /* the application refuses what is no list */
-		read_words(reader, tree_get(place->map, "missing"), &statement->more_missing);
+		(void)read_words(reader, tree_get(place->map, "missing"), &statement->more_missing);
 	}
 	statement->headings = headings;
 	request.statement = statement;

@@ -11,7 +11,7 @@
 /* Reads the keys `columns` and `form` of the map. The result is in the reader's arena. NULL: after an error. */
 struct table_statement *read_statement(struct reader *reader, const struct tree *map, const struct key_path *path);
 /* Copies a list of names, or a single one, into the reader's arena. False: it is something else. */
-bool read_words(struct reader *reader, const struct tree *value, struct name_list *out);
+[[nodiscard]] bool read_words(struct reader *reader, const struct tree *value, struct name_list *out);
 
 /* --- table_files.c --- */
 
@@ -21,12 +21,12 @@ const struct param *stated_param(const struct param *table);
 bool is_statement_key(const struct param *table, const char *key);
 
 /* Reads any parameter of the map, with the statement that stands beside it. */
-bool read_with_statement(struct reader *reader, const struct tree *map, const struct param *table,
+[[nodiscard]] bool read_with_statement(struct reader *reader, const struct tree *map, const struct param *table,
 	const struct param *param, const struct tree *value, void *at, const struct key_path *path);
 
 /* PARAM_TABLE and PARAM_MATRIX: a name, or {file: NAME, columns: ..., form: ...}. */
-bool read_table(struct reader *reader, const struct tree *value, const struct param *param, const struct csv_table **at,
-	const struct key_path *path);
+[[nodiscard]] bool read_table(struct reader *reader, const struct tree *value, const struct param *param,
+	const struct csv_table **at, const struct key_path *path);
 /* The name in such a value. */
 const struct tree *table_name(const struct tree *value);
 

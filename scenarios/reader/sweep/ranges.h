@@ -19,7 +19,7 @@ struct open_range {
 };
 
 /* Reads {from, to}, with `factor` or `scale`, or a `distribution`. Returns false after an error. */
-bool open_range_read(const struct tree *map, struct open_range *range, struct diagnostics *diagnostics);
+[[nodiscard]] bool open_range_read(const struct tree *map, struct open_range *range, struct diagnostics *diagnostics);
 
 /* Writes `from`, `to` and `step` of a linear range in the smallest of their units. Returns the map itself unless they have
  * different units of one kind. */

@@ -10,6 +10,7 @@
 
 #include "tables/headings.h"
 
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -71,7 +72,7 @@ static bool rescale(struct decimal *number, int exponent)
 		return true;
 	}
 	if (number->exponent - exponent > 18 || !power_of_ten(number->exponent - exponent, &power) ||
-		__builtin_mul_overflow(number->mantissa, power, &number->mantissa)) {
+		ckd_mul(&number->mantissa, number->mantissa, power)) {
 		return false;
 	}
 	number->exponent = exponent;
@@ -148,8 +149,7 @@ struct tree *sweep_linear_range(struct arena *arena, const struct tree *map, str
 		return NULL;
 	}
 	int64_t step = range.step.mantissa, span;
-	if (__builtin_sub_overflow(range.to.mantissa, range.from.mantissa, &span) || span == INT64_MAX ||
-		span <= -INT64_MAX) {
+	if (ckd_sub(&span, range.to.mantissa, range.from.mantissa) || span == INT64_MAX || span <= -INT64_MAX) {
 		diagnostics_error(diagnostics, map->place, "the range is too long");
 		return NULL;
 	}

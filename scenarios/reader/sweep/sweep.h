@@ -40,7 +40,8 @@ bool names_table(const struct tree *value);
 struct tree *sweep_linear_range(struct arena *arena, const struct tree *map, struct diagnostics *diagnostics);
 
 /* Reads the lists of `sweep`, `zip` and `sample`. Without them there is one point. */
-bool sweep_read(struct arena *arena, const struct tree *root, struct sweep *out, struct diagnostics *diagnostics);
+[[nodiscard]] bool sweep_read(
+	struct arena *arena, const struct tree *root, struct sweep *out, struct diagnostics *diagnostics);
 /* Labels the functions and models from Python by their names, unless a different value has the same name. Their maps have
  * a command that the user has never seen. */
 void sweep_name_packed_code(struct arena *arena, struct sweep_key *key);

@@ -313,7 +313,7 @@ static void draw_shares(const struct design *design, size_t n_keys, double *shar
 	const struct tree *given = tree_get(design->root, "seed");
 	int64_t seed = 1;
 	if (given && given->kind == TREE_SCALAR) {
-		quantity_integer(given->text, &seed); /* the check of the points reports a wrong one */
+		(void)quantity_integer(given->text, &seed); /* the check of the points reports a wrong one */
 	}
 	uint32_t *parts = memory_zeroed(n, sizeof(*parts));
 	for (size_t key = 0; key < n_keys; key++) {

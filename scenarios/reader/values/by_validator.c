@@ -34,7 +34,7 @@ static double unit_of(struct reader *reader, const struct tree *value, const str
 	if (!read_value(reader, median, single, &stored, &at)) {
 		return -1;
 	}
-	param_number(single->kind, &stored, &middle);
+	(void)param_number(single->kind, &stored, &middle);
 	size_t n = shares->n;
 	return n == 0 ? 1 : middle * 2 / (shares->numbers[(n - 1) / 2] + shares->numbers[n / 2]);
 }

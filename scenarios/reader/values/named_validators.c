@@ -150,7 +150,7 @@ static bool read_key(struct reader *reader, const struct tree *key, uint32_t *ou
 		*out = find(reader, key->text);
 		return *out != NO_NAME || read_source(reader, key, out, path);
 	}
-	quantity_integer(key->text, &number);
+	(void)quantity_integer(key->text, &number); /* otherwise it stays negative */
 	*out = (uint32_t)number;
 	if (number < 0 || number >= reader->n_validators) {
 		diagnostics_error(reader->diagnostics, key->place, "%s: there is no validator %s", path_text(path).text,

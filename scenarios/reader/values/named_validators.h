@@ -15,7 +15,8 @@ void names_use_clients(struct reader *reader, const struct tree *root);
 /* Is the value meant as a source's name? Notes a number that is also the name of another source. */
 bool names_source(struct reader *reader, const struct tree *value, const struct key_path *path);
 /* The validator that reports this source. False, after an error: there is none. */
-bool read_source(struct reader *reader, const struct tree *value, uint32_t *out, const struct key_path *path);
+[[nodiscard]] bool read_source(
+	struct reader *reader, const struct tree *value, uint32_t *out, const struct key_path *path);
 /* Reports a misplaced `same`, or a word that resembles one of the parameter's n `words` more than any source. False: the
  * value is neither. */
 bool reports_slip_in_nodes(

@@ -5,6 +5,7 @@
 #include "base/param_kind.h"
 
 #include <ctype.h>
+#include <stdckdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -174,7 +175,7 @@ bool usual_number(const struct param *param, const char *text, char out[USUAL_MA
 		int64_t factor = !strcasecmp(unit, "k")                  ? 1000
 			: !strcmp(unit, "M") || !strcasecmp(unit, "million") ? 1000000
 																 : 0;
-		if (factor == 0 || __builtin_mul_overflow(quantity.number.mantissa, factor, &quantity.number.mantissa)) {
+		if (factor == 0 || ckd_mul(&quantity.number.mantissa, quantity.number.mantissa, factor)) {
 			return false;
 		}
 		decimal_print(quantity.number, out, USUAL_MAX);

@@ -254,7 +254,7 @@ bool read_params(struct reader *reader, const struct tree *map, const struct par
 		if (!path && param->fallback && param->kind != PARAM_PLUGIN && param->kind != PARAM_PLUGINS) {
 			const struct param *built_in = param_find(scenario_params, param->name); /* `defaults` may be invalid too */
 			const struct param *valid = built_in && built_in->fallback ? built_in : param;
-			read_value(reader, default_tree(reader, valid, map->place), valid, setting, &at);
+			(void)read_value(reader, default_tree(reader, valid, map->place), valid, setting, &at);
 		}
 	}
 	return good;
@@ -722,7 +722,7 @@ bool settings_fill(const struct plugin *plugin, const char *const *sets, size_t 
 	const struct key_path path = {NULL, plugin->name, 0};
 	*out = (struct plugin_value){plugin, arena_alloc(arena, plugin->settings_size + 1)};
 	if (read_params(&reader, root, plugin->params, NULL, out->settings, &path)) {
-		read_columns(&reader, root, out, &path);
+		(void)read_columns(&reader, root, out, &path); /* the diagnostics have its errors */
 	}
 	know_plugin(out);
 	reader_finish(&reader);

@@ -96,7 +96,8 @@ struct reader {
 void reader_finish(struct reader *reader);
 
 /* Reads a number of a kind that has a function `read`. With `plain_numbers`, its unit may be missing. */
-enum quantity_problem read_quantity(const struct reader *reader, enum param_kind kind, const char *text, void *value);
+[[nodiscard]] enum quantity_problem read_quantity(
+	const struct reader *reader, enum param_kind kind, const char *text, void *value);
 
 /* The dotted path of a key, for messages: a list of words, last first. */
 struct key_path {
@@ -115,13 +116,13 @@ struct path_text path_text(const struct key_path *path);
 /* Fills `settings` by the table, from a map or from a plugin written as its kind alone. Missing parameters
  * get their defaults. `kind` is the plugin's name if the map belongs to a plugin, otherwise NULL. Returns
  * false if anything is invalid, after checking all parameters. */
-bool read_params(struct reader *reader, const struct tree *map, const struct param *table, const char *kind,
-	void *settings, const struct key_path *path);
+[[nodiscard]] bool read_params(struct reader *reader, const struct tree *map, const struct param *table,
+	const char *kind, void *settings, const struct key_path *path);
 /* PARAM_PLUGIN and PARAM_PLUGINS. The settings of a known plugin are NULL if they are invalid. */
-bool read_plugin(struct reader *reader, const struct tree *value, const struct param *param, struct plugin_value *out,
-	const struct key_path *path);
-bool read_plugins(struct reader *reader, const struct tree *value, const struct param *param, struct plugin_list *out,
-	const struct key_path *path);
+[[nodiscard]] bool read_plugin(struct reader *reader, const struct tree *value, const struct param *param,
+	struct plugin_value *out, const struct key_path *path);
+[[nodiscard]] bool read_plugins(struct reader *reader, const struct tree *value, const struct param *param,
+	struct plugin_list *out, const struct key_path *path);
 
 /* plugin_file.c: the plugin that the map's `file`, or no file, makes of `plugin`, or `plugin` itself. Reports an error and returns NULL if
  * the file is invalid. */
@@ -134,7 +135,7 @@ bool names_script(const char *text);
 const struct tree *as_script(struct reader *reader, const struct tree *value, const struct registry *registry);
 
 /* input_columns.c: replaces the files in a plugin's settings by tables with the `columns` that it wants. */
-bool read_columns(
+[[nodiscard]] bool read_columns(
 	struct reader *reader, const struct tree *value, const struct plugin_value *plugin, const struct key_path *path);
 
 /* Resolves `auto`, then calls the plugin's `finish`, beginning with the plugins that it contains. Errors
@@ -160,7 +161,7 @@ const struct param *plain_param(const struct registry *registry, const struct pl
 
 /* --- values.c: single values --- */
 
-bool read_value(
+[[nodiscard]] bool read_value(
 	struct reader *reader, const struct tree *value, const struct param *param, void *at, const struct key_path *path);
 /* 0: off, false or no; 1: on, true or yes; -1: neither. */
 int bool_of(const char *text);
@@ -187,7 +188,7 @@ const struct tree *expand_kind(struct reader *reader, const struct tree *map, co
 
 /* by_validator.c: parameters with one value for all validators, a list or a distribution. The single value is
  * set later by finish_by_validator. */
-bool read_by_validator(
+[[nodiscard]] bool read_by_validator(
 	struct reader *reader, const struct tree *value, const struct param *param, void *at, const struct key_path *path);
 
 /* --- value_errors.c, unknown_keys.c: messages. All refuse_* return false. --- */

@@ -218,7 +218,7 @@ static void refuse_unit(
 	struct reader *reader, const struct tree *value, const struct param_kind_info *info, const struct key_path *path)
 {
 	struct quantity quantity = {.unit = ""};
-	quantity_split(value->text, &quantity);
+	(void)quantity_split(value->text, &quantity); /* otherwise it has no unit */
 	const char *unit = quantity.unit;
 	if (info == &param_kinds[PARAM_BANDWIDTH] && bits_or_bytes(unit)) {
 		char c = (char)tolower((unsigned char)*unit);
@@ -309,7 +309,7 @@ bool refuse_number(struct reader *reader, const struct tree *value, const struct
 											   : ", and use `zip` to vary it with `validators`");
 	} else if (problem == QUANTITY_HAS_UNIT) {
 		struct quantity quantity = {.unit = ""};
-		quantity_split(value->text, &quantity);
+		(void)quantity_split(value->text, &quantity); /* otherwise it has no unit */
 		diagnostics_note(reader->diagnostics, "%s",
 			*quantity.unit && strchr("-.0123456789", *quantity.unit)
 				? "write one number, without blanks; to try several, put [4, 7, 10] or {from: 4, to: 10, step: 2} under `sweep`"

@@ -182,7 +182,7 @@ static bool read_number(
 		number.real = 0; /* avoids -0 */
 	}
 	double size = 0;
-	param_number(param->kind, &number, &size);
+	(void)param_number(param->kind, &number, &size);
 	if (!param_holds(param, size)) {
 		return size > param->min ? refuse_number(reader, value, param, path, QUANTITY_TOO_LARGE)
 								 : refuse_value(reader, value, param, path);

@@ -12,17 +12,17 @@
 enum exchange_message { EXCHANGE_VALUE = MESSAGE_PROTOCOL, EXCHANGE_READY, EXCHANGE_DEADLINE };
 extern const struct timer_kind exchange_deadline; /* for which the last of them stands */
 
-enum dolev_rule { DOLEV_SYNCHRONOUS, DOLEV_ASYNCHRONOUS };
-enum link_weights { LINKS_METROPOLIS, LINKS_EQUAL };
+enum dolev_rule : int { DOLEV_SYNCHRONOUS, DOLEV_ASYNCHRONOUS };
+enum link_weights : int { LINKS_METROPOLIS, LINKS_EQUAL };
 
 struct exchange_settings {
 	int64_t rounds;       /* for each item */
 	int64_t wait;         /* the number of peers; INT64_MAX: all */
 	sim_time deadline_ns; /* SIM_NEVER: none */
-	int weights;          /* enum link_weights */
+	enum link_weights weights;
 	double distance;      /* the most between honest outputs; below 0: none is stated */
 	double range;         /* the most between honest inputs; below 0: none is stated */
-	int rule;             /* enum dolev_rule */
+	enum dolev_rule rule;
 	bool is_dolev;        /* `rule` takes the place of the scenario's aggregator */
 	sim_time planned_ns;  /* the longest time that an item's rounds should take */
 };

@@ -5,7 +5,7 @@
 #include "sim/types.h"
 
 #define SCRIPT_LIE_CHANGES "none|previous|next|earlier|zero|fill"
-enum script_change { CHANGE_NONE, CHANGE_PREVIOUS, CHANGE_NEXT, CHANGE_EARLIER, CHANGE_ZERO, CHANGE_FILL };
+enum script_change : int { CHANGE_NONE, CHANGE_PREVIOUS, CHANGE_NEXT, CHANGE_EARLIER, CHANGE_ZERO, CHANGE_FILL };
 
 #define SCRIPT_LIE_BLOCK "graph.fields"      /* in place of a message's name */
 #define SCRIPT_LIE_EARLY "graph.may_advance" /* in place of a field's name */
@@ -13,7 +13,7 @@ enum script_change { CHANGE_NONE, CHANGE_PREVIOUS, CHANGE_NEXT, CHANGE_EARLIER, 
 struct script_lie {
 	const char *message;
 	const char *field; /* "block.parent"; NULL: the liar makes its block early */
-	int change;        /* enum script_change */
+	enum script_change change;
 	sim_time wait_ns;  /* before an early block */
 	bool ignores_leader;
 	const char *statement; /* the name of the certificate that fills an empty field; NULL: any */

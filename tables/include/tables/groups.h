@@ -20,7 +20,7 @@ struct groups {
 };
 
 /* Leaves out rows without a value or a group. All memory comes from the arena. False: see input->error. */
-bool groups_read(
+[[nodiscard]] bool groups_read(
 	struct table_input *input, const struct groups_request *request, struct groups *out, struct arena *arena);
 
 #endif

@@ -26,7 +26,7 @@ struct participants {
 };
 
 /* All memory comes from the arena. False: see input->error. */
-bool participants_read(struct table_input *input, const struct participants_request *request, struct participants *out,
-	struct arena *arena);
+[[nodiscard]] bool participants_read(struct table_input *input, const struct participants_request *request,
+	struct participants *out, struct arena *arena);
 
 #endif

@@ -28,7 +28,7 @@ struct column_times {
 };
 
 /* Writes the time of each row to `times_s`, in seconds from out->first_s. False: see out->error. O(rows). */
-bool times_read(
+[[nodiscard]] bool times_read(
 	const struct csv_table *table, const struct times_request *request, double *times_s, struct column_times *out);
 
 /* The units in a second if the number is a time between 1985 and 2128 in s, ms, us or ns since 1970; otherwise 0. */

@@ -18,7 +18,7 @@ static double *read_labels(struct program *program, bool classes, uint32_t *n_la
 		return NULL;
 	}
 	double *labels = arena_array(arena, double, n);
-	program_read(program, "labels", labels, n);
+	(void)program_read(program, "labels", labels, n); /* the program keeps its failure */
 	for (size_t i = 0; i < n; i++) {
 		bool fits = classes ? labels[i] >= 0 && labels[i] < COUNT_MAX && labels[i] == floor(labels[i])
 							: isfinite(labels[i]);
@@ -63,7 +63,7 @@ struct external_model *external_begin(const struct external_settings *settings, 
 			program_count(program, "weights"), n);
 		return model;
 	}
-	program_read(program, "weights", model->weights, n);
+	(void)program_read(program, "weights", model->weights, n); /* the program keeps its failure */
 	model->classifies = program_has(program, "classifies");
 	model->fits = program_has(program, "fits");
 	if (data == NULL) {

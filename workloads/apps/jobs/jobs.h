@@ -26,20 +26,20 @@
 #define CAPABILITIES_MAX 16
 #define RATING_PASSES 40 /* the lowest rating of a job that is paid */
 
-enum jobs_market { MARKET_ASSIGN, MARKET_CLAIM };
+enum jobs_market : int { MARKET_ASSIGN, MARKET_CLAIM };
 
 /* Processors, memory and graphics memory, the last two in GiB. */
 #define MACHINE_PARTS 3
 
 /* How a requester learns whether a result is right. */
-enum jobs_verify { VERIFY_RATING, VERIFY_COPIES, VERIFY_SPOT_CHECK, VERIFY_CHALLENGE };
+enum jobs_verify : int { VERIFY_RATING, VERIFY_COPIES, VERIFY_SPOT_CHECK, VERIFY_CHALLENGE };
 
-enum jobs_lazy { LAZY_GUESS, LAZY_COPY, LAZY_AGREE };
+enum jobs_lazy : int { LAZY_GUESS, LAZY_COPY, LAZY_AGREE };
 
 struct jobs {
 	struct workload_common common;
 	int64_t workers, requesters, capabilities, capable;
-	int market; /* enum jobs_market */
+	enum jobs_market market;
 	money price, stake, registration_fee;
 	int64_t minimum, due, patience, grace; /* minimum is a reputation, the others are epochs */
 	double quality, concentration, variation, rating_sd, speed_sigma;
@@ -50,12 +50,12 @@ struct jobs {
 	bool rate_once, pay_by_quality, hold_deadlines, refunds, rate_others;
 	int64_t observers, chunk;
 	sim_time poll_ns, request_ns, outage_ns[2];
-	int verify;                     /* enum jobs_verify */
+	enum jobs_verify verify;
 	int64_t copies, spares, window; /* window: in epochs */
 	double checks;                  /* share of the results that are recomputed */
 	money check_price;              /* for a recomputation */
 	double lazy, errors;            /* shares of workers, and of computed results */
-	int lazy_by;                    /* enum jobs_lazy */
+	enum jobs_lazy lazy_by;
 	int64_t answers;                /* possible results of a job */
 	double plausible;               /* the quality that a wrong result seems to have */
 	bool sealed;                    /* workers cannot read the others' results */

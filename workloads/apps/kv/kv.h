@@ -13,20 +13,20 @@
 #include "workloads/app.h"
 #include "workloads/workload.h"
 
-enum kv_concurrency {
+enum kv_concurrency : int {
 	KV_CONCURRENCY_OFF,        /* puts always take effect */
 	KV_CONCURRENCY_OPTIMISTIC, /* a put carries the version that its client knows, and aborts if the key has a newer
 	                            * one */
 };
 
-enum kv_aborted { KV_ABORTED_RETRY, KV_ABORTED_DROP };
+enum kv_aborted : int { KV_ABORTED_RETRY, KV_ABORTED_DROP };
 
 struct kv_settings {
 	struct workload_common common;
 	int64_t keys; /* private keys of each client */
 	double reads;
-	int concurrency; /* enum kv_concurrency */
-	int aborted;     /* enum kv_aborted */
+	enum kv_concurrency concurrency;
+	enum kv_aborted aborted;
 };
 
 /* The commands. The subject is the key. A put's argument.integer[0] is the version that its client knows. */

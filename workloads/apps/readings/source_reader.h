@@ -67,7 +67,7 @@ bool labels_check_columns(const struct source_reader *own);
 void labels_leave_out_unnamed(struct source_reader *own);
 
 /* fault_labels.c. Reads the label of the report in the i-th column of reports. */
-bool labels_read(struct source_reader *own, size_t row, size_t i, bool *is_faulty);
+[[nodiscard]] bool labels_read(struct source_reader *own, size_t row, size_t i, bool *is_faulty);
 /* Counts the label in the i-th column if it marks a fault, although the row has no reading for it. */
 void labels_count_unread(struct source_reader *own, size_t row, size_t i);
 /* Checks the labels of all reports, and adds those of `faulty_sources`. */
@@ -88,7 +88,7 @@ struct truth_keys {
 bool truth_file_find_keys(struct source_reader *own, struct truth_keys *keys);
 /* The column with the truth: the named one, or the only one besides the keys. */
 bool truth_file_find_column(struct table_reader *reader, const struct truth_keys *keys, size_t *column);
-bool truth_file_read(struct source_reader *own, const struct truth_keys *keys, size_t column);
+[[nodiscard]] bool truth_file_read(struct source_reader *own, const struct truth_keys *keys, size_t column);
 /* Writes the account of the truth's file, which follows that of the data. */
 void truth_file_tell(struct source_reader *own, const struct truth_keys *keys, size_t column);
 

@@ -16,7 +16,7 @@
 #include "workloads/app.h"
 #include "workloads/workload.h"
 
-enum txn_isolation {
+enum txn_isolation : int {
 	TXN_SERIALIZABLE,   /* one command reads and appends at its position in the log */
 	TXN_SNAPSHOT,       /* one command reads, a second one appends, and aborts if one of its lists has changed */
 	TXN_READ_COMMITTED, /* the same, but it never aborts */
@@ -26,7 +26,7 @@ struct txn_settings {
 	struct workload_common common;
 	int64_t keys, length, appends;
 	double reads;
-	int isolation; /* enum txn_isolation */
+	enum txn_isolation isolation;
 };
 
 /* A command's body is the transaction's operations (struct txn_op). Its place in the history is that of its item plus

@@ -19,10 +19,10 @@ struct cost_settings {
 
 #define SUBMIT_RETRIES_MAX 15
 
-enum submit_mode { SUBMIT_QUEUE, SUBMIT_SINGLE };
+enum submit_mode : int { SUBMIT_QUEUE, SUBMIT_SINGLE };
 
 struct submit_settings {
-	int mode; /* enum submit_mode */
+	enum submit_mode mode;
 	int64_t batch;
 	int64_t gas_limit;
 	double gas_margin;

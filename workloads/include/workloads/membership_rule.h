@@ -13,7 +13,7 @@
 
 #define STAKE_MAX 1e30 /* of a stake or a power; the key `stakes` has the same limit */
 
-enum member_order { ORDER_KEEP, ORDER_RANK, ORDER_LOT };
+enum member_order : int { ORDER_KEEP, ORDER_RANK, ORDER_LOT };
 
 /* The beginning of each rule's settings. */
 struct membership_common {
@@ -21,7 +21,7 @@ struct membership_common {
 	int64_t every, minimum;
 	/* These are 0 if the rule's table lacks STAKE_PARAMS. */
 	bool votes;
-	int order;     /* enum member_order */
+	enum member_order order;
 	int64_t seats; /* INT64_MAX: all validators */
 	double floor;
 };

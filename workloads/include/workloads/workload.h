@@ -12,6 +12,20 @@
 
 #pragma GCC visibility push(default)
 
+/* The values that are ordered: with VALIDATION_OFF predictions, which the application aggregates; with
+ * VALIDATION_TOLERANCE one proposer's value, for which other validators vote only if it is within the tolerance of
+ * their own. */
+enum validation : int { VALIDATION_OFF, VALIDATION_TOLERANCE };
+
+/* The identities that may predict: the validators, or also identities without a validator (Sybil attacks). */
+enum identities : int { IDENTITIES_VALIDATORS, IDENTITIES_OPEN };
+
+/* REPORTS_SEALED: validators commit to their predictions before they reveal them. */
+enum reports : int { REPORTS_OPEN, REPORTS_SEALED };
+
+/* Where a client sends its requests if its own validator does not answer: to the next validator, or to all others in turn. */
+enum failover : int { FAILOVER_NEXT, FAILOVER_SPREAD };
+
 /* The first member of every workload's settings. */
 struct workload_common {
 	struct plugin_value arrivals; /* no plugin: closed loop (requests only) */
@@ -25,22 +39,22 @@ struct workload_common {
 	double tolerance;     /* relative */
 	int64_t quorum;       /* predictions that close an item; default n - floor((n-1)/3) */
 	sim_time deadline_ns; /* after which gateways ask to close an item without its quorum */
-	int validation;       /* enum validation */
-	int identities;       /* enum identities */
+	enum validation validation;
+	enum identities identities;
 	/* Absolute errors up to these are within the tolerance, too, since relative errors have no meaning around zero:
 	 * `absolute` for the value that KPIs compare, `absolute_row` for the distance between rows. */
 	double absolute, absolute_row;
 	/* `quorum` and `aggregator.faulty` are `auto`, and follow the number of an item's reports. */
 	bool auto_quorum, auto_faulty;
 	bool has_grace;   /* the quorum only begins a grace period for the other reports (workloads/quorums.h) */
-	int reports;      /* enum reports */
+	enum reports reports;
 	sim_time seal_ns; /* sealed reports: the least time from an item's arrival until they are revealed */
 	/* kv: the validators that answer reads from their own state (lab/replicas/endorsers.c), and how many of them must agree. */
 	struct node_list endorsers;
 	int64_t n_endorsements;
 	int64_t bundle;      /* the real requests for which one simulated request stands; at least 1 */
 	double memory_bytes; /* a rough estimate of the application's memory, by its `finish`; 0: little */
-	int failover;        /* enum failover */
+	enum failover failover;
 	/* The scenario leaves these keys to synod, so a run names them if they discard honest work. */
 	bool auto_deadline;
 	int64_t min_reports; /* an item that closes with fewer predictions has no value */
@@ -58,20 +72,6 @@ static inline uint32_t workload_min_reports(int64_t min_reports, uint32_t n_vali
 	}
 	return min_reports == n_validators ? m : (uint32_t)min_reports;
 }
-
-/* Where a client sends its requests if its own validator does not answer: to the next validator, or to all others in turn. */
-enum failover { FAILOVER_NEXT, FAILOVER_SPREAD };
-
-/* REPORTS_SEALED: validators commit to their predictions before they reveal them. */
-enum reports { REPORTS_OPEN, REPORTS_SEALED };
-
-/* The values that are ordered: with VALIDATION_OFF predictions, which the application aggregates; with
- * VALIDATION_TOLERANCE one proposer's value, for which other validators vote only if it is within the tolerance of
- * their own. */
-enum validation { VALIDATION_OFF, VALIDATION_TOLERANCE };
-
-/* The identities that may predict: the validators, or also identities without a validator (Sybil attacks). */
-enum identities { IDENTITIES_VALIDATORS, IDENTITIES_OPEN };
 
 /* The state of an arrival process; zeroed at the beginning. */
 struct arrivals_so_far {

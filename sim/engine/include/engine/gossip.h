@@ -15,7 +15,7 @@ struct message;
 struct node;
 struct world;
 
-enum gossip_push { GOSSIP_PUSH_ON, GOSSIP_PUSH_LAZY, GOSSIP_PUSH_BITCOIN };
+enum gossip_push : int { GOSSIP_PUSH_ON, GOSSIP_PUSH_LAZY, GOSSIP_PUSH_BITCOIN };
 
 /* What a hop carries or requests. Only `push: bitcoin` has other parts than the first. */
 enum gossip_part {
@@ -27,7 +27,7 @@ enum gossip_part {
 
 struct gossip_settings {
 	int64_t fanout; /* the number of peers to which each validator passes a message on; INT64_MAX: all */
-	int push;       /* enum gossip_push */
+	enum gossip_push push;
 	/* For `push: bitcoin`. */
 	sim_time validation_ns; /* for each 10^6 bytes */
 	int64_t compact_bytes;  /* not above 0: no compact blocks */

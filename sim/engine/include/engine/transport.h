@@ -7,12 +7,12 @@
 #define TRANSPORT_SEGMENT_BYTES 1448 /* of data in a packet of 1500 bytes */
 #define TRANSPORT_FIRST_WINDOW_BYTES (INT64_C(10) * TRANSPORT_SEGMENT_BYTES)
 
-enum slow_start { SLOW_START_OFF, SLOW_START_ON, SLOW_START_ONCE };
+enum slow_start : int { SLOW_START_OFF, SLOW_START_ON, SLOW_START_ONCE };
 
 struct transport_settings {
 	bool nagle;
 	int64_t window_bytes; /* INT64_MAX: unlimited */
-	int slow_start;       /* enum slow_start */
+	enum slow_start slow_start;
 };
 
 /* How many network delays a small message may take: with Nagle's algorithm, it may first wait for a round trip.
