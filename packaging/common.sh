@@ -7,8 +7,8 @@ version=$(sed -n "s/^  version: '\(.*\)',/\1/p" meson.build)
 cache=${SYNOD_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/synod}/$version
 tools=$cache/tools
 dist=$PWD/build/dist
-binary_suite=bookworm # Debian 12, since the static libraries of later releases need a newer glibc than 2.28
-source_suite=trixie   # the latest release of Debian
+old_suite=bookworm  # Debian 12
+latest_suite=trixie # Debian 13
 # Meson downloads the sources of Lua into this folder, unless they are there already.
 export MESON_PACKAGE_CACHE_DIR="$PWD/subprojects/packagecache"
 
@@ -67,7 +67,7 @@ read_package_lists() {
 	touch status
 	address=$(mirror)
 	printf "%s [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $address %s main\n" \
-		deb "$binary_suite" deb-src "$binary_suite" deb-src "$source_suite" >sources.list
+		deb "$old_suite" deb "$latest_suite" deb-src "$latest_suite" >sources.list
 	apt_for "$1" update
 }
 
