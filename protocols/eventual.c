@@ -7,7 +7,15 @@
  * An origin is a validator from its start until it loses its disk. A version vector has a time for each origin. The replica
  * holds all of this origin's writes up to that time, and the origin will stamp no further one up to it.
  *
- * All replicas share one list of the writes, in the run's arena. The other state is on stable storage, which takes no time. */
+ * All replicas share one list of the writes, in the run's arena. The other state is on stable storage, which takes no time.
+ *
+ * If a client gets no reply within `client_timeout`, it sends its transaction to the next validator. The transaction
+ * can then receive two timestamps, of which the earlier one determines its place in the order.
+ *
+ * In the workload `jobs`, a command may be rejected once the final order is known, and its sender must then submit
+ * it again. If workers claim jobs themselves (`market: claim`), several of them can also win the same job. Both
+ * effects increase `transactions_per_item`. The invariant `index` requires that outside observers of the log see
+ * each event exactly once. It is not checked, because under `eventual` they also see events that are later undone. */
 #include "base/sort_order.h"
 #include "numbered_ring.h"
 #include "sim/services.h"

@@ -48,3 +48,6 @@ panels:
     by: [case]
     where: ["attacks.0.nodes=[7, 8, 9]"]
     log: x
+
+# Results: Each further round of approximate agreement halves the disagreement that three attackers cause. However,
+# the error is larger than under Raft or PBFT, because the attackers get a new opportunity in every round.

@@ -33,3 +33,6 @@ claims:
   - says: The attackers' predictions are 50 % off.
     that: attack_size = 0.5
     margin: 1 %
+
+# Results: with four attackers and the median, customers are overcharged by 2.7 % without disputes, but by 4.7 % with
+# them. With `quorum: n`, disputes lower the overcharge to 0.9 %.

@@ -46,3 +46,11 @@ claims:
     that: accuracy lower
     where: [case=drawn with collusion, attacks.0.count=8]
     than: [case=median]
+
+# docs/topics/workloads/committees.md lists the main departures from BFLC. These are the smaller ones:
+#
+# - Updates are kept in a separate store instead of on the chain.
+# - synod breaks ties by a fixed rule, and by default draws the first committee at random. The authors' code leaves
+#   ties unspecified, and does not choose its first committee at random.
+# - In the paper, colluding members give random high scores, and attackers add Gaussian noise to their updates.
+# - synod has no managers who admit nodes. Payments follow synod's reward rules, which pay nothing for scoring.

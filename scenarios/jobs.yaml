@@ -27,3 +27,7 @@ zip:
   workload.refunds: [on, off]
   workload.registration_fee: [0.05 ether, 0]
 record: [validators, workers, reputation]
+
+# The bound W/(P + S) of docs/topics/workloads/jobs.md assumes that each offence costs the whole stake (`slash:
+# 1`, `restake: on`), that reputation has no effect (`reputation: off`), and that guesses are always wrong (`lazy_by:
+# agree`). In synod, validators never make mistakes when they recompute a result.

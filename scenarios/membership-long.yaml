@@ -45,3 +45,14 @@ claims:
     that: seats_of_attackers higher
     where: [case=framing, stop.items=3000, membership.threshold=0.5]
     than: [stop.items=75]
+
+# Results: Three `targeted` attackers falsify some of their reports. Under the scorer `reputation`, removal at a threshold of
+# 0.1 saves over a third of the messages in 750 items. It lowers the mean error only from 0.038 to 0.033 kg, because
+# the scorer already rejects most of the attackers' reports.
+#
+# If some sensors are noisier than others, a threshold of 0.1 with the scorer `mad` removes honest validators until
+# only the `minimum` of four members is left, even though nobody attacks. At the default threshold of 0.5, fewer than
+# one is removed in 3,000 items (mean of 30 runs).
+#
+# The default threshold delays the framing attack, but does not stop it. The attackers get more than f seats in 4 of
+# 30 runs with 750 items, and in 20 of 30 runs with 3,000 items.

@@ -96,3 +96,6 @@ claims:
   - says: A lenient reputation stops this framing, and a minimum of seven members or a quick view change stops this censorship.
     that: time_over_bound_s = 0
     where: [case=framing with reputation, case=censoring with minimum 7, case=censoring with quick timeout]
+
+# Results: In one case, three validators crash, followed by two more 24 s later. Without removal, PBFT stalls in
+# every run. With removal and `absence: on`, which counts a missing report as a miss, no run stalls.

@@ -63,3 +63,14 @@ claims:
   - says: Five attackers that omit votes get honest validators removed, even if the leader is drawn.
     that: honest_removed > 4
     where: [attacks.0.kind=omit-votes, attacks.0.count=5, case=drawn by reputation]
+
+# Attackers can abuse both designs with reputation. Five attackers with `omit-votes` get more than f seats in 7 of 30
+# runs if the best validator leads, which requires that one of them is the first leader. They succeed in 25 of 30
+# runs if the leader is drawn, because each of them then leads now and then.
+
+# These are the mean latencies without an attack, with five silent attackers, and with five slow leaders:
+#
+# - plain PBFT: 129 ms, 174 ms and 461 ms, the last with a very wide confidence interval;
+# - a random leader at each review: 142 ms, 332 ms and 640 ms;
+# - a leader drawn by reputation: 142 ms, 156 ms and 512 ms;
+# - the leader with the best reputation: 129 ms, 139 ms and 140 ms.

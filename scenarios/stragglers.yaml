@@ -52,3 +52,8 @@ claims:
     that: accuracy lower
     where: [case=keep, case=attacked keep, network.latency.median=50 ms]
     than: [network.latency.median=5 ms]
+
+# Results: With network delays of 5 ms, keeping the late gradients is best, since the training then completes far
+# more rounds than if it waits. With delays of 50 ms, the late gradients are older, and keeping them is about as good
+# as waiting. This result depends on the learning rate, which we did not tune: with half the rate, keeping is best on
+# the slow network too.

@@ -46,3 +46,6 @@ claims:
     that: attack_size = 0.03
     margin: 10 %
     where: [attacks.0.epsilon=0.01]
+
+# Results: `z-score` and the isolation forest are of little help, because they fail when as many as three of ten
+# validators attack. The median needs no scorer here, since its error stays at about 45 g or less.

@@ -1,4 +1,10 @@
-/* Finds the rows and the columns of a table file that are its data. */
+/* Finds the rows and the columns of a table file that are its data.
+ *
+ * A column of row numbers is ignored if it has no name. It is also ignored if it has an automatically generated name
+ * such as `...1` or `level_0`, unless you select it explicitly. Other unnamed columns, and empty rows and columns,
+ * are ignored too.
+ *
+ * Comments begin with `#`. However, a line such as `#1042,5` is read as data if its cells fit the table's columns. */
 #include "tables/csv.h"
 
 #include "column_search.h"

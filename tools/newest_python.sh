@@ -27,7 +27,7 @@ print(listed({name: version_of(name) for name in names}))'
 # The tests run the examples that import synod. The other examples are files, which the commands of their pages run.
 if [ $# = 0 ]; then
 	# shellcheck disable=SC2046 # the names of pages have no blanks
-	set -- tests/python/test_*.py $(grep -rl '^```python .*\.py$' docs)
+	set -- tests/python/test_*.py $(grep -rlE '^```python .*\.py$|examples/programs/[a-z_]*\.py' docs)
 fi
 mkdir -p "$prefix/logs"
 # shellcheck disable=SC2016 # the inner shell expands the variables

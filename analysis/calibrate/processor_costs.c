@@ -1,4 +1,8 @@
-/* The costs of processors, from the time between two handlers. */
+/* The costs of processors, from the time between two handlers.
+ *
+ * While messages queue at a node, the gap between handling one and the next is CPU time. If the node sent m distinct
+ * messages during the gap, and c copies of them in total, synod assumes gap = `receive` + m * `sign` + c * `send`.
+ * It fits this model by least squares to the shortest gaps for each m and c. */
 #include "calibration.h"
 
 #include "base/memory.h"

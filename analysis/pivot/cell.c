@@ -29,7 +29,11 @@ double mean_of(const double *values, size_t n, bool plain_sum)
 	return plain_sum || isinf(sum) ? sum / (double)n : gsl_stats_mean(values, 1, n);
 }
 
-/* Is the adjusted skewness further from 0 than 1, and than three of its standard errors for normal values? */
+/* Is the adjusted skewness further from 0 than 1, and than three of its standard errors for normal values?
+ *
+ * For the `mae` of runs with 20 parcels, the 95 % interval contained the true mean in 88.6 % of the cases with ten
+ * replications, and in 92.5 % with 100. We sampled these replications from 4,000 runs without consensus or a scorer,
+ * in which each decision is the median of ten predictions. */
 static bool are_skewed(const double *values, size_t n_values)
 {
 	if (n_values < SKEW_VALUES_MIN) {

@@ -1,5 +1,9 @@
 /* Answers a study that asks which value of a key is best. Such a study sweeps one key, and names a KPI in its panels, but has
- * no claims that would answer its question. */
+ * no claims that would answer its question.
+ *
+ * Values tie with the best of their group if their means are equal, or if the 95 % confidence interval of their
+ * difference includes 0. The ranking is omitted if any run was unsafe or left work unfinished, because such a run
+ * can look better than it was. */
 #include "report_parts.h"
 
 #include "base/sort_order.h"

@@ -1,4 +1,8 @@
-/* The section "Reproduce these results" of a report. */
+/* The section "Reproduce these results" of a report.
+ *
+ * A result does not store the folder of its scenario, so `synod report` finds this folder by the checksums of the
+ * input files. It looks in the current folder, in the folder of the result, and up to three levels below the current
+ * folder. */
 #include "report_parts.h"
 
 #include "base/text.h"

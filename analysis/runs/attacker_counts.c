@@ -1,5 +1,9 @@
 /* See attacker_counts.h. The KPI `attackers` has the number of distinct attackers in a run, and the settings that of each
- * attack. */
+ * attack.
+ *
+ * A swept `fraction` of attackers is normally drawn at the fraction that was simulated, after rounding to whole
+ * validators. For example, 45 % of ten validators appears at 50 %. A figure with several numbers of validators keeps
+ * the requested fractions. */
 #include "attacker_counts.h"
 
 #include "base/memory.h"

@@ -1,4 +1,10 @@
-/* See setup_words.h. Only the declared words are searched for placeholders, so a user's value stays text. */
+/* See setup_words.h. Only the declared words are searched for placeholders, so a user's value stays text.
+ *
+ * A parameter is stated by its name and its value, unless its member `means` gives other words. In these words, `{}`
+ * stands for the value, `{%}` for a fraction as a percentage, `{to}` for a pair as a range, and `{s}` for the ending
+ * of a plural. Bars separate alternatives, and an alternative that begins with a value in brackets applies only to
+ * that value. For example, `"[0] no decoys|{} decoy{s}"` gives "no decoys", "1 decoy" or "3 decoys". Empty words
+ * leave the key out. Words without braces or brackets follow the name and the value, but only at the default. */
 #include "setup_words.h"
 
 #include "base/quantity.h"

@@ -1,4 +1,4 @@
-/* Puts a setting's value into the words that its parameter declares. docs/reference/default-rules.md describes their form. */
+/* Puts a setting's value into the words that its parameter declares. setup_words.c describes their form. */
 #ifndef ANALYSIS_SETUP_WORDS_H
 #define ANALYSIS_SETUP_WORDS_H
 

@@ -1,4 +1,9 @@
-/* See stated_units.h. The spellings of units are those of users' tables. */
+/* See stated_units.h. The spellings of units are those of users' tables.
+ *
+ * A label can give its unit as in `Latency (ms)`, `Latency [s]`, `Latency in ms` or `Latency / ms`. A unit in
+ * `--xlabel`, `--ylabel` or the `--title` of a heat map takes precedence over a unit in the file of `--names`. Units
+ * exist for durations, proportions, sizes (also per item, as in `kB/request`), rates, bandwidths, and the predicted
+ * values of a workload that has a unit. */
 #include "stated_units.h"
 
 #include "results/where.h"

@@ -1,4 +1,8 @@
-/* Turns the values of a swept key into columns. Each cell is copied from the long table, and its verdict becomes a mark. */
+/* Turns the values of a swept key into columns. Each cell is copied from the long table, and its verdict becomes a mark.
+ *
+ * In LaTeX, the best unrounded mean of each column is bold. Nothing is bold if the best mean could mislead. This is
+ * the case if that mean includes unsafe runs, is only a lower bound on an error, or may benefit from unfinished work
+ * or removed validators. Nor is anything bold for a KPI in which neither direction is better. */
 #include "summary/summary_runs.h"
 
 #include "analysis/paper_table.h"

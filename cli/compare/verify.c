@@ -1,4 +1,8 @@
-/* synod verify: repeats the sweep of a result file and compares the numbers. */
+/* synod verify: repeats the sweep of a result file and compares the numbers.
+ *
+ * If runs differ and the scenario uses external programs or modules, `verify` simulates the first differing run once
+ * more. If the two new runs differ from each other, that code is not deterministic. `verify` always makes this check
+ * if a module keeps variables from one run to the next. */
 #include "archive_program.h"
 #include "claims_of_result.h"
 #include "command.h"

@@ -2,7 +2,12 @@
  *
  * A reward rule pays for a session as a whole, so a validator changes its strategy only between sessions. It learns a
  * session's profit when the treasury has calculated the shares, some epochs later. An item belongs to the session in which
- * its seal ends. */
+ * its seal ends.
+ *
+ * A validator first tries each strategy, and then uses Thompson sampling (Russo and others 2018). It draws a number
+ * from N(m, v/k) for each strategy, and picks the strategy with the largest number. Here, m is the mean of the
+ * strategy's k observed profits. v is the largest variance of any strategy's profits, plus the squared range of the
+ * strategies' means. Old observations are discounted (`memory`). */
 #include "selfish_validators.h"
 
 #include "environment.h"

@@ -6,7 +6,11 @@
  * while the second one's handlers run. The node's timers are set to the earlier time of the two.
  *
  * Messages from other validators go to the twin whose group contains the sender; messages from clients go to both. A
- * twin's messages to itself stay with it, and twins of another pair talk to the twin of their side. */
+ * twin's messages to itself stay with it, and twins of another pair talk to the twin of their side.
+ *
+ * In the runs of tools/attacks.sh: PBFT's results depend on its `window`. With `window: 200`, two attackers with
+ * `twins` do not break it, whereas two with `campaign` do, because they request a view change but keep voting in the
+ * old view. */
 #include "attackers.h"
 #include "replicas/replicas.h"
 

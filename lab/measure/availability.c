@@ -1,7 +1,15 @@
 /* An outage is a period in which requests or transactions wait and none is answered, less an allowance for the usual waits.
  *
  * It times transactions and not items, since an item such as a job may take long by design. Only the part of a wait beyond the
- * allowance counts, so that the KPI has no cliff. */
+ * allowance counts, so that the KPI has no cliff.
+ *
+ * The KPI has no value where this definition could be far off:
+ *
+ * - An outage of 5 % of the run could hide in the allowance, and in the time after a fault in which no request
+ *   waits. Use a longer run or a higher load.
+ * - The run is disturbed from its start, and a full batch takes longer to send and execute than the allowance.
+ * - The run's items have halted although other transactions are still answered, or the workload has no transactions,
+ *   as under `exchange`. */
 #include "base/time_order.h"
 #include "clients/item_arrivals.h"
 #include "kpis.h"

@@ -1,4 +1,7 @@
-/* See seed_use.h. The measurement is the number of draws in the run's thread (engine/draws.h). */
+/* See seed_use.h. The measurement is the number of draws in the run's thread (engine/draws.h).
+ *
+ * Raft's random election timeouts are ignored if none of them expired, and if every outage was shorter than the
+ * shortest of them. Runs with predictions, training or external programs are always treated as random. */
 #include "seed_use.h"
 
 #include "base/facts.h"

@@ -10,7 +10,14 @@
  * Most members never propose, so a vote is only stored when it arrives. A sight reads its arrivals when it is needed.
  *
  * Open ballots form a list in the order of their first votes, and closed ones are used again. A hash table of each set finds
- * them. It keeps the keys of closed ballots, so that late votes do not open a ballot a second time. */
+ * them. It keeps the keys of closed ballots, so that late votes do not open a ballot a second time.
+ *
+ * A member has voted if any of its votes has arrived, such as PBFT's prepare or commit. In Raft, an acknowledgement
+ * also covers all earlier entries of its term.
+ *
+ * The instances after a set's last batch have no ballots. In Raft and the HotStuff family, only one leader receives
+ * the votes, so a ballot waits until that validator leads again. It is dropped if this takes more than 64 n
+ * proposals. */
 #include "evidence.h"
 
 #include "attacks/attack.h"

@@ -1,7 +1,11 @@
 /* The record that each proposal carries, its costs, and the facts that follow from it: see evidence.h.
  *
  * A protocol in Lua rebuilds its batches, so an executed block finds its record by the digest, in the set's list of pending
- * records. A received proposal finds it by its serial number, in an array of its sender. */
+ * records. A received proposal finds it by its serial number, in an array of its sender.
+ *
+ * A record adds 8 bytes for each ballot to every copy of the proposal, plus 4 bytes and a signature for each vote.
+ * Each receiver verifies all these signatures, at the cost `node.verify`. New members pay the bytes when they fetch
+ * the block, but a protocol's own retransmissions do not carry the record. */
 #include "evidence.h"
 
 #include "clients/transaction_store.h"

@@ -4,7 +4,12 @@
  * 2. If the next leader takes over by a change of view, the turn has failed. A planned rotation drops the suspicion.
  * 3. The failure counts with the first executed block that was proposed afterwards, since that block could prove it.
  *
- * Few turns are suspected at a time, so a plain list holds them. Its entries are used again. */
+ * Few turns are suspected at a time, so a plain list holds them. Its entries are used again.
+ *
+ * In Chained HotStuff and Jolteon, the view of an honest leader also times out if its successor is down, since the
+ * successor collects its votes. Only the successor is blamed then.
+ *
+ * A protocol in C reports its turns with its function `awaited_leader`. */
 #include "evidence.h"
 
 struct suspicion {

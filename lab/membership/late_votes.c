@@ -3,7 +3,10 @@
  * A member that gets a proposal after the others' quorum, or after it has left its seat, need not vote, and most protocols then
  * do not. It would look like a member that withholds its votes. Each member therefore owes a vote for every proposal that it
  * receives. If its protocol sends none in time, it sends HANDOVER_LATE_VOTE, which only the records count. This is a real
- * message, so it has its costs, and faults and attacks can stop it. */
+ * message, so it has its costs, and faults and attacks can stop it.
+ *
+ * The member waits for the time d + p of the handover (handover.c). The message `late-vote` has 96 bytes and a
+ * signature. */
 #include "evidence.h"
 
 #include <string.h>

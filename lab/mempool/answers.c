@@ -1,7 +1,9 @@
 /* Replies behind a mempool. A validator answers the requests of each batch that it executes, also those that an earlier
  * batch had: their clients have asked again.
  *
- * Where the result is the position in the log, one message answers all requests of a client in a batch. */
+ * Where the result is the position in the log, one message answers all requests of a client in a batch.
+ *
+ * A retransmitted request may enter two batches, but is executed only once. */
 #include "clients/clients.h"
 #include "clients/item_arrivals.h"
 #include "mempool_inner.h"

@@ -1,5 +1,9 @@
 /* The side of the mempool that faces the protocol. A validator offers the digests of its batches as a client would send
- * requests, and the protocol's reports about digests become reports about their requests. */
+ * requests, and the protocol's reports about digests become reports about their requests.
+ *
+ * If the protocol answers reads without putting them into the log, these reads bypass the mempool.
+ *
+ * PBFT's optional fast path for non-conflicting requests treats all digests as conflicting. */
 #include "mempool_inner.h"
 #include "clients/transaction_store.h"
 #include "watch/watch.h"

@@ -3,7 +3,11 @@
  *
  * The leaders of real programs take their turns without a pause. Those of synod rest while they know of no request. All
  * validators therefore get a notice of each request, which takes no time and does not pass the network. If the
- * protocol tolerates liars, they also pay for verifying the request at this time, in place of that of its proposal. */
+ * protocol tolerates liars, they also pay for verifying the request at this time, in place of that of its proposal.
+ *
+ * With `proposals: own`, the other leaders propose empty blocks while a request waits. They know that a request is
+ * waiting because the simulator tells them, without any message. In Jolteon, a leader's requests cannot commit while
+ * the next leader is down. */
 #include "clients/clients.h"
 #include "protocols/questions.h"
 

@@ -1,4 +1,13 @@
-/* See rule_work.h. */
+/* See rule_work.h.
+ *
+ * A validator spends no CPU time on items that were decided while it was down, paused, cut off or not a member. It
+ * receives their decisions as if from a snapshot.
+ *
+ * If a decision is rolled back, as can happen under `eventual` or `nakamoto`, the validator pays again when it
+ * repeats the decision.
+ *
+ * Scoring and aggregation are free when the attack `adaptive` tries out candidate values, when synod measures
+ * `shift` or `kpi.worst`, and when a validator disputes a decision. */
 #include "rule_work.h"
 
 #include "clients/clients.h"

@@ -1,4 +1,6 @@
-/* A trace as Chrome's trace events: one JSON object with the events in their original order. */
+/* A trace as Chrome's trace events: one JSON object with the events in their original order.
+ *
+ * The bars show CPU time, or 1 us for a step that takes none. */
 #include "lab/trace.h"
 #include "protocols/graph_events.h"
 #include "workloads/app.h"

@@ -2,7 +2,10 @@
  *
  * No code is computed. All fragments point to one copy of the value, which a script gets only from `decode`. The root depends
  * on the value, n and k alone, as the root of a Merkle tree over real fragments does. A receiver can therefore encode a value
- * again and compare the roots. All memory is the run's. */
+ * again and compare the roots. All memory is the run's.
+ *
+ * If a message has a field called `fragment`, attacks other than `miscode` treat this field like a list of
+ * transactions. They assume that a field `digest` in the same message is the fragment's root. */
 #include "fragments.h"
 #include "tallies.h"
 

@@ -1,7 +1,12 @@
 /* The calls `set_timer` and `cancel_timer`.
  *
  * A timer without arguments is a timer of the engine. The others are alarms in an unsorted list, since few run at a time, and
- * the engine's timer is set to the earliest. Timers that are too many for the engine share its last one in the same way. */
+ * the engine's timer is set to the earliest. Timers that are too many for the engine share its last one in the same way.
+ *
+ * Some outputs say which parameter caused a delay or a message. A timer is attributed to every parameter whose name
+ * contains the timer's name. A timer without a match is attributed to all parameters that match no timer. Suppose
+ * that a script has the timers `fetch` and `view`, and the parameters `fetch_after` and `timeout`. Then `fetch` is
+ * attributed to `fetch_after`, and `view` to `timeout`. */
 #include "values.h"
 
 #include "base/memory.h"

@@ -9,7 +9,10 @@
  * while the paper returns to the last checkpoint, which is never later.
  *
  * The view timer counts a request as waiting until it is committed. Checkpoints, state transfer and status messages
- * cover committed instances only. */
+ * cover committed instances only.
+ *
+ * Departs from the original, where a replica rolls back by returning to its last checkpoint. Here a rollback takes
+ * no time, so view changes are shorter. */
 #include "pbft.h"
 
 static void answer_reads(struct node *node)

@@ -1,7 +1,11 @@
 /* Elections. Raft 5.2, 5.4.1; thesis 3.10, 4.2.3, 6.2, 9.6.
  *
  * Departs from etcd, where a server can vote immediately after a restart. With `check_quorum`, it ignores candidates
- * for one election timeout, so an outage is longer if the election needs its vote. */
+ * for one election timeout, so an outage is longer if the election needs its vote.
+ *
+ * Departs from the paper, which retries all requests. As in etcd, a candidate does not retransmit lost vote requests
+ * within a term, and TimeoutNow is not retransmitted either. Elections and leadership transfers therefore take
+ * longer if messages are lost. */
 #include "raft.h"
 
 void raft_reset_election_timer(struct node *node)

@@ -5,7 +5,15 @@
  *
  * The leader retransmits three kinds of message if they get no reply: AppendEntries messages, announcements of a
  * commit, and the heartbeats that confirm a read. When it gives up, it sends that follower only heartbeats. With
- * `forward: on`, followers retransmit forwarded requests by the same rules. */
+ * `forward: on`, followers retransmit forwarded requests by the same rules.
+ *
+ * Departs from etcd, which always sends ten heartbeats per election timeout. Here the leader sends heartbeats only
+ * while it is idle, by default three per election timeout, so it takes longer to notice that a follower has returned
+ * after an outage.
+ *
+ * Departs from the paper, where the announcement of a commit waits for the next AppendEntries message, and from
+ * etcd, where it never waits. If the leader has no more entries to send, it announces a commit immediately, unless
+ * requests are arriving in quick succession. Followers therefore execute entries sooner than in the paper. */
 #include "raft.h"
 
 static sim_time later(sim_time a, sim_time b)

@@ -1,7 +1,12 @@
 /* Log compaction and snapshots. Raft 7; thesis 5.
  *
  * Departs from the original, whose leader sends a snapshot to all lagging servers at once. Here it sends to only one
- * at a time, so several lagging servers take longer to catch up. */
+ * at a time, so several lagging servers take longer to catch up.
+ *
+ * Departs from etcd, which sends many parts of 1 MiB at once. Here a lagging follower receives the log or a snapshot
+ * one part at a time, and the parts grow until they use the link's full capacity. Catching up takes a few more round
+ * trips, but it delays the other servers less. The leader also keeps the entries that a follower needs to catch up
+ * after receiving a snapshot. */
 #include "raft.h"
 
 /* The last entry up to `base` that the leader can discard. A server that receives a snapshot needs the entries after it until

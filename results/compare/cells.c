@@ -2,7 +2,10 @@
  *
  * The sentences in `verdict_reason`, `detail` and `notes` are never compared. The columns `idle_parts`,
  * `idle_causes`, `note_records` and `acted_keys` are only used to produce notes, and are compared only between files
- * of the same version. */
+ * of the same version.
+ *
+ * Some texts depend on the last digits of numbers, so they are ignored under any tolerance: `digest`, a violation's
+ * `value_a` and `value_b`, the texts of the table `answers`, and the columns that are only used for notes. */
 #include "steps.h"
 
 #include "results/where.h"

@@ -1,5 +1,9 @@
 /* Finds the partners among the points of two files, and their common runs. A sample may have very many points, so points
- * are sorted by a hash of what identifies them. */
+ * are sorted by a hash of what identifies them.
+ *
+ * Two points match if they have equal settings. Failing that, they match if they have the same values for all swept
+ * keys, and no other point has these values. If both sweeps name their `zip` combinations with `case`, these names
+ * are compared instead of the zipped values. */
 #include "steps.h"
 
 #include "base/memory.h"

@@ -1,5 +1,5 @@
 -- Kudzu (Shoup, Sliwinski and Vonlanthen, DISC 2025, arXiv 2505.08771). The paper's slots are views here, and a vote
--- without a block is a vote for its timeout block. docs/topics/protocols/simplex.md lists the departures.
+-- without a block is a vote for its timeout block. The last comment lists the departures from the paper.
 
 tolerates = "n > 3f"
 declare("promises totality", "adds retransmission")
@@ -184,3 +184,10 @@ function restart()
   if kept.finalization then finalized(kept.finalization) end
   multicast("status", disk.view, view_of(kept.finalization))
 end
+
+-- docs/topics/protocols/simplex.md lists the departures that Simplex, Minimmit, Votor and Kudzu share. This script
+-- also differs as follows. A validator's first-round vote also serves as its vote to notarize the block. If a
+-- different block receives k first-round votes, the validator votes for that block too. It casts this extra vote
+-- without waiting for the block's parent, because at least one of the k voters is honest and has checked the parent.
+-- The script does not limit the number of votes that an attacker can cast. A validator that has too few fragments
+-- fetches the whole block, and checks it by encoding it again and comparing the Merkle roots.

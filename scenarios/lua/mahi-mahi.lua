@@ -1,6 +1,6 @@
 -- Mahi-Mahi (Jovanovic, Kokoris-Kogias, Kumara, Sonnino, Tennage and Zablotchi, arXiv 2410.08670). A wave begins in
 -- every round r: its leaders propose in r, the blocks of r + wave - 2 vote, and those of r + wave - 1 certify. No
--- validator waits for a leader. docs/topics/protocols/dag.md lists the departures from the paper.
+-- validator waits for a leader. The last comment lists the departures from the paper.
 
 local graph = require "graph"
 traits{signed = true} -- messages have room for a signature of `node.signature_size`
@@ -84,3 +84,18 @@ function graph.added(block)
     next_slot = next_slot + 1
   end
 end
+
+-- The script differs from the paper, or from the authors' implementation, as follows:
+--
+-- - An idealized coin, which costs nothing, elects the leaders once the last round of the wave has a quorum of
+--   blocks. In the authors' implementation, the validators take turns as leaders.
+-- - A validator advances as soon as it has a quorum of blocks, as in the paper. The authors' implementation waits up
+--   to 250 ms for the blocks of all connected validators.
+-- - A round has one leader by default, compared with four in the authors' implementation.
+-- - If a leader equivocates, it has several blocks in one round. To skip this leader directly, without waiting for a
+--   later wave, the script requires that for each of these blocks, a quorum of validators did not vote for it.
+--   Algorithm 2 of the paper requires this for only one of the blocks, even though another of them may have enough
+--   votes.
+-- - To find out which leader block a later block votes for, validators search the DAG depth first. The script visits
+--   a block's parents in the order of their authors' indices, whereas the paper begins with the author's own
+--   previous block.

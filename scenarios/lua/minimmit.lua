@@ -1,5 +1,5 @@
 -- Minimmit (Chou, Lewis-Pye and O'Grady, arXiv 2508.10862). The numbers are sections of Commonware's specification,
--- whose `notarize` is `vote` here. docs/topics/protocols/simplex.md lists the departures.
+-- whose `notarize` is `vote` here. The last comment lists the departures from the paper.
 
 tolerates = "n > 5f"
 declare("promises totality", "adds retransmission")
@@ -157,3 +157,7 @@ function restart()
   if kept.finalization then finalized(kept.finalization) end
   multicast("status", disk.view, view_of(kept.finalization))
 end
+
+-- docs/topics/protocols/simplex.md lists the departures that Simplex, Minimmit, Votor and Kudzu share. This script
+-- also differs as follows. The leader sends a separate vote along with its proposal, whereas the specification
+-- treats the proposal itself as the leader's vote.

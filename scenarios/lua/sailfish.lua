@@ -1,6 +1,6 @@
 -- Sailfish (Shrestha, Shrothrium, Kate and Nayak, IEEE S&P 2025), with the line numbers of its figures 2 and 3. The
 -- paper's vertices are blocks here, and the first message of a reliable broadcast is a header.
--- docs/topics/protocols/dag.md lists the departures from the paper.
+-- The last comment lists the departures from the paper.
 
 local graph = require "graph"
 traits{signed = true} -- messages have room for a signature of `node.signature_size`
@@ -116,3 +116,22 @@ function timer.resend()
 end
 
 function restart() last_timeout = 0 end
+
+-- A block may omit the reference to the previous leader block only if it carries timeout messages from a quorum. If
+-- the new block is itself a leader block, it also needs a quorum of no-votes, in which validators state that they
+-- did not vote for the omitted block.
+--
+-- The script differs from the paper as follows:
+--
+-- - It uses Narwhal's headers, votes and certificates instead of reliable broadcast. A header counts as a vote for a
+--   leader block once the header's parent blocks have arrived. Before a validator signs a header, it checks that the
+--   header has the required timeout messages and no-votes.
+-- - A validator starts the timeout for a round's leader block when a quorum of the round's blocks has arrived, and
+--   not when it enters the round.
+-- - When a leader block is committed, an earlier leader block is committed too if any path of references connects
+--   the two. The paper requires a path through consecutive rounds.
+-- - A validator that cannot advance to the next round retransmits its timeout message. Any validator that already
+--   has a quorum of timeout messages for the round replies with these messages. If the stuck validator leads the
+--   next round, the others also send it their no-votes again.
+-- - A leader that has fallen behind creates the block for its round only if it has the previous leader block.
+-- - Each round has only one leader.

@@ -1,5 +1,5 @@
 -- Simplex (Chan and Pass, "Simplex Consensus", TCC 2023). The paper's iterations are views here, and a vote for its
--- dummy block is a `skip`. docs/topics/protocols/simplex.md lists the departures from the paper.
+-- dummy block is a `skip`. The last comment lists the departures from the paper.
 
 tolerates = "n > 3f"
 declare("promises totality", "adds retransmission")
@@ -147,3 +147,6 @@ function restart()
   if kept.finalization then finalized(kept.finalization) end
   multicast("status", disk.view, view_of(kept.finalization))
 end
+
+-- docs/topics/protocols/simplex.md lists the departures that Simplex, Minimmit, Votor and Kudzu share. This script
+-- also differs as follows. A second-round vote identifies the block that it confirms, and not only the view.

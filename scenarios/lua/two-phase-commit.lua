@@ -99,3 +99,7 @@ end
 function restart()
   set_timer("late", timeout)
 end
+
+-- This protocol may never recover from an outage. As long as votes wait in the coordinator's queue for longer than
+-- the parameter `timeout`, the coordinator keeps aborting transactions. To avoid this, raise that parameter, for
+-- example to 5 s.

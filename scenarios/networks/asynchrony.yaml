@@ -16,3 +16,7 @@ sweep:
     - [{kind: asynchrony, schedule: at-random, delay: 20 s}]
     - [{kind: asynchrony, schedule: against-leaders, delay: 20 s}]
   protocol: [raft, pbft, tendermint, hotstuff, jolteon, mysticeti, bullshark, tusk]
+
+# Results: When the adversary targets the leaders, Raft, PBFT, Tendermint, Jolteon, Mysticeti and Bullshark serve no
+# requests at all. HotStuff leaves 45 % of the requests unanswered. Tusk serves 99 requests per second, and its
+# latency only rises from 0.37 s to 0.44 s.

@@ -45,3 +45,12 @@ workload:
   arrivals: {kind: poisson, rate: 100 /s}
 sweep:
   protocol.batch: [10, 100, 500]
+
+# The model makes three simplifications. Each transaction uses a single database key, the application's code
+# (chaincode) takes no time, and the peers receive their blocks directly from the leader instead of by gossip.
+#
+# Until a peer has validated the next block, it endorses transactions on the basis of its old state. If several
+# transactions in a block use the same key, only one of them succeeds, and the others abort. Aborted transactions are
+# not retried, and they are included in the throughput and the latency. Suppose that a fraction c of the transactions
+# (`workload.conflict`) use the same key, and that each block holds B transactions. If network delays are short, the
+# fraction of transactions that abort is then c - (1 - (1 - c)^B)/B.

@@ -40,3 +40,13 @@ network:
 workload: {kind: requests, clients: 10, client_timeout: off, size: 512 B, arrivals: {kind: poisson, rate: 10000 /s}}
 sweep:
   workload.arrivals.rate: [10000 /s, 80000 /s]
+
+# Under overload, the batches pile up in the TCP connections and at the CPUs. A validator votes for a proposal only
+# after it has received the proposal's batches, so rounds slow down or time out.
+#
+# The real Jolteon and HotStuff apply backpressure only after 1,000 batches, but they have two other mechanisms that
+# synod does not simulate. Jolteon cancels the unsent copies of a batch as soon as a quorum has received it, and
+# HotStuff pauses for 100 ms after each batch.
+#
+# Here and in `networks/narwhal`, at 80,000 requests per second, bundles of 40 change `first_commit_latency_s` and
+# `first_commit_per_s` by less than 2 % (means of three runs each).

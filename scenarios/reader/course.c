@@ -1,4 +1,11 @@
-/* Decides which tables a study records unasked: see scenarios/course.h. */
+/* Decides which tables a study records unasked: see scenarios/course.h.
+ *
+ * A study is small if it has at most 6 points and 120 runs. A series comes with the table `faults`. This series has
+ * the windows of `series.window: auto`, unless the scenario sets a length other than 1 s. These windows become
+ * longer if a run would otherwise have more than 1,000 of them.
+ *
+ * Recording changes no KPI, and a small sweep can be extended or reused in a large one. However, a large sweep has
+ * no series to give, so a small study can reuse its runs only with `record: []`. */
 #include "scenarios/course.h"
 
 #include "results/tables.h"

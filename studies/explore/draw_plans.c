@@ -3,7 +3,13 @@
  *
  * If views determine their leaders, as in PBFT, a turn is a view, and rules select its messages by their view. If any
  * validator can win an election, as in Raft, random timeouts would choose the leaders and the numbers of their terms. A turn is
- * then a period of time, which begins with the campaign of a chosen validator. */
+ * then a period of time, which begins with the campaign of a chosen validator.
+ *
+ * Before the leader changes begin, some validators may be slow, or unable to send or to receive, for up to 100
+ * items. This opening phase is possible only if `stop.items` is large enough, the clients have no explicit
+ * `workload.arrivals`, and leaders do not rotate.
+ *
+ * Under Raft with leases, the schedule does not choose who starts each election. */
 #include "draw.h"
 #include "plans.h"
 

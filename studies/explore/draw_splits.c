@@ -1,5 +1,8 @@
 /* Lasting splits: as many twins as the cluster tolerates, and half of the other validators on each of their two sides. If
- * two quorums can share nothing but attackers, both sides decide on their own. */
+ * two quorums can share nothing but attackers, both sides decide on their own.
+ *
+ * A split lasts for 32 timeouts. If the scenario has more than four validators and tolerates attackers, 512 of the
+ * first 1,536 runs are such splits, at all sizes. */
 #include "draw.h"
 
 #include <math.h>

@@ -2,7 +2,13 @@
  *
  * The logarithms of these errors are taken as a normal sample around 0, so that a further one lies within Student's t times
  * their root mean square. A bias of the model therefore widens the range too. A growing queue multiplies the errors, so a
- * prediction without one uses only the rows without one, if they are enough. */
+ * prediction without one uses only the rows without one, if they are enough.
+ *
+ * Three rows without a growing queue are enough.
+ *
+ * If a single row determines a fitted key, the error on that row can be arbitrarily large when it is held out. With
+ * four or more rows, the largest error is therefore capped at twice the second largest, but only if it comes from an
+ * extrapolation that the new prediction does not need. */
 #include "fitting.h"
 
 #include "sim/real.h"

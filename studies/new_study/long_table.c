@@ -1,4 +1,7 @@
-/* Examines a table in which a column names the source of each row, but no heading says where the reports are. */
+/* Examines a table in which a column names the source of each row, but no heading says where the reports are.
+ *
+ * The reports are then in the only column that has no other role and is not constant for each source. If several
+ * columns may hold them, the user is asked for `--value` or `--sources`. */
 #include "study.h"
 
 #include "tables/cells.h"

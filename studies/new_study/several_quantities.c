@@ -1,5 +1,11 @@
 /* Handles tables with several quantities for each source, as a benchmark has an answer, a grade and a duration for each model.
- * True classes show which columns are no answers. Where the values do not tell what the user wants to study, the user is asked. */
+ * True classes show which columns are no answers. Where the values do not tell what the user wants to study, the user is asked.
+ *
+ * If the true values are classes, a column that never contains a true class is not a source.
+ *
+ * The user is asked for `--truth` or `--sources` if there are no true values, and several columns of numbers as well
+ * as several columns of votes. The user is asked for `--sources` if the headings have two recurring parts, as in
+ * `a_answer`, `a_score`, `b_answer` and `b_score`, and the values of these columns do not vary together. */
 #include "study.h"
 
 #include "base/for_python.h"

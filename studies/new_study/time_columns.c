@@ -1,4 +1,7 @@
-/* Chooses the columns that hold the times of a table, and sorts the rows if these columns need it. */
+/* Chooses the columns that hold the times of a table, and sorts the rows if these columns need it.
+ *
+ * Rows for training are sorted by a column of dates that mostly rise or mostly fall. Plain numbers may be durations,
+ * so numeric times are used only if they never rise. */
 #include "study.h"
 
 #include "base/for_python.h"

@@ -14,6 +14,7 @@ if not all(map(importlib.util.find_spec, ["pandas", "cloudpickle", "sklearn", "m
     sys.exit(77)
 
 DOCS = Path(os.environ["SOURCE"], "docs")
+STUDIES = Path(os.environ["SOURCE"], "examples", "studies")
 SMALL = {"validators": 4, "protocol": "pbft", "workload": "requests", "stop": {"items": 5}}
 
 

@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
-"""Agents that exchange class labels, and the example of docs/topics/exchange.md. The law `agents` checks the votes."""
+"""Agents that exchange class labels, and examples/studies/agents.py. The law `agents` checks the votes."""
 import contextlib
 import io
-import re
 
-from common import DOCS, Case, main, synod
+from common import STUDIES, Case, main, synod
 
 import numpy
 import pandas
@@ -25,11 +24,10 @@ def n_different_answers(result):
 
 class Agents(Case):
     def test_the_example_of_the_manual(self):
-        page = (DOCS / "topics/exchange.md").read_text()
-        code, printed = re.search(r"^```python\n(.*?)^```\n+```text\n(.*?)^```", page, re.M | re.S).groups()
+        code = (STUDIES / "agents.py").read_text()
         with contextlib.redirect_stdout(io.StringIO()) as out:
             exec(code, {"__name__": "__main__"})
-        self.assertEqual(out.getvalue().split(), printed.split())
+        self.assertEqual(float(out.getvalue()), 7 / 8)
 
     def test_an_agent_finds_its_row_and_the_names_of_the_classes(self):
         truths = list(ANIMALS["truth"])

@@ -3,9 +3,8 @@
 import contextlib
 import io
 import math
-import re
 
-from common import DOCS, Case, main, synod
+from common import STUDIES, Case, main, synod
 
 import numpy
 import pandas
@@ -158,8 +157,7 @@ class PerItem(Draws):
                 run(data, {"per_item": 2, **workload}, protocol="pbft", **more)
 
     def test_the_recipe_for_the_correlation_and_the_largest_error(self):
-        page = (DOCS / "topics/workloads/sources.md").read_text()
-        code, names = re.search(r"^```python\n(.*?)^```", page, re.M | re.S)[1], {}
+        code, names = (STUDIES / "correlation.py").read_text(), {}
         with contextlib.redirect_stdout(io.StringIO()):
             exec(code, names)
         items = names["result"]["readings"].query("run == 0")

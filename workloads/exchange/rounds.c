@@ -1,7 +1,15 @@
 /* The rounds of the exchange: when a validator sends, which values it accepts, and how long it waits. See exchange.h.
  *
  * The random graphs of the topology `time-varying` may be disconnected, and receivers know their senders without any
- * extra messages. */
+ * extra messages.
+ *
+ * At the deadline, a neighbour's missing value is replaced by its value from the previous round, provided that this
+ * value arrived during the current round. A slightly slow neighbour thus keeps its influence. Older values, and
+ * values that are not finite, are dropped. Deadlines are not affected by clock skew.
+ *
+ * A crashed validator keeps its values, but loses the messages that arrive while it is down. In training, it rejoins
+ * at the latest round that its neighbours have reached. If it restarts after all others have finished an item, it
+ * has no output for that item. */
 #include "exchange.h"
 #include "row_kernels.h"
 

@@ -1,5 +1,20 @@
 /* A review: applies the rule, checks its results, and derives the seats from the stakes. It sorts the validators once, in
- * scratch memory of its own. */
+ * scratch memory of its own.
+ *
+ * Unless a rule names the members itself, they follow from the keys `order`, `seats` and `floor`. These keys also
+ * choose the first members, unless you set `members`. If all three are at `keep`, `all` and 0, the members stay as
+ * they are.
+ *
+ * 1. All validators are lined up, first the members by their seats and then the others by their indices.
+ *
+ * 2. `rank` sorts this line by descending power, and ties keep their order. `lot` draws one validator after another,
+ * each in proportion to its power. The power is the stake, unless the rule sets another one, as `staking` does with
+ * `exponent`.
+ *
+ * 3. The first validators whose stake reaches `floor` get the seats, up to the number `seats`.
+ *
+ * 4. If these are fewer than `minimum`, validators below the floor fill the last seats, and present members are
+ * preferred. */
 #include "member_rules.h"
 
 #include "base/memory.h"

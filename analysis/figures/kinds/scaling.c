@@ -1,5 +1,8 @@
 /* scaling: the growth of a KPI with a swept number. Both axes are logarithmic, so that a power law is a straight line. The
- * legend has the exponent of each group. */
+ * legend has the exponent of each group.
+ *
+ * The figure fits its power law only to the points without unsafe or unfinished runs, because the others measure a
+ * failure instead of a growth. A curve needs three such points. */
 #include "figures/layout/curves.h"
 #include "base/for_python.h"
 #include "base/memory.h"

@@ -1,5 +1,5 @@
 /* The column `acted_keys` of a run: words such as `workload.deadline:waited=98`, each with a key, what it did, and the
- * percentage that this concerned, or 0 if that is not measured. docs/reference/default-rules.md defines the percentages. */
+ * percentage that this concerned, or 0 if that is not measured. analysis/advice/default_notes.c defines the percentages. */
 #ifndef RESULTS_ACTED_KEYS_H
 #define RESULTS_ACTED_KEYS_H
 

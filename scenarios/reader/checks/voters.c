@@ -1,5 +1,15 @@
 /* The key `voters`: its checks, and the protocol's settings for fixed voters. With `membership`, membership.c completes the
- * protocol instead. */
+ * protocol instead.
+ *
+ * Where a source that does not vote sends its reports depends on the protocol:
+ *
+ * - Under `none`, it sends each report to all voters. However, it claims its rewards through a single voter, and
+ *   cannot claim them while that voter is down.
+ * - Under `central`, the server forwards each report to every other voter, which can be slower than a consensus
+ *   protocol that sends the reports in batches. To model a single server, set `voters: 1`.
+ * - Under the DAG protocols, a source sends its reports to one voter, chosen by index rather than by distance, and
+ *   tries another voter after `client_timeout`. If the first voter is down, the item's `deadline` is extended once.
+ *   The reports can still miss the decision if the deadline is short, or if that voter is silent or cut off. */
 #include "cautions.h"
 #include "point.h"
 

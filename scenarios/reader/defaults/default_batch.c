@@ -2,7 +2,11 @@
  *
  * The two must agree, because the requests that have waited during an outage fill whole batches. If a leader cannot send such
  * a batch in time, each view fails, and the backlog never shrinks. A batch that is larger than the load needs therefore makes
- * each crash of a leader expensive, and a smaller one limits the throughput. We chose all numbers in this file. */
+ * each crash of a leader expensive, and a smaller one limits the throughput. We chose all numbers in this file.
+ *
+ * Sending and processing one batch must not take longer than 40 message delays, because the automatic timeouts grow
+ * with this time. Nor may a batch take longer than half of any timeout that the user has set explicitly, since a
+ * healthy leader could otherwise time out while it sends the batch. */
 #include "point.h"
 
 #include "protocols/questions.h"

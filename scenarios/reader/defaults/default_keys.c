@@ -1,4 +1,22 @@
-/* See scenarios/default_keys.h. A default's value is that of the checked settings, in which `auto` is resolved. */
+/* See scenarios/default_keys.h. A default's value is that of the checked settings, in which `auto` is resolved.
+ *
+ * `synod effect --defaults` tries these values:
+ *
+ * - for a time, a range of times or a large number: a quarter and four times the default, but a heartbeat stays
+ *   below its election timeout;
+ * - for an integer below 8, or one whose default can be `auto`: one less and one more;
+ * - for a quorum: `n`, and the default quorum without its grace period (or minus one, if it has no grace period);
+ * - for a fraction above 1/2: the values that are a quarter and four times as far from 1;
+ * - for a workload's default scorer: `none`;
+ * - for an automatic time, such as `retransmit`: one and four times the network's round-trip time (99.9th
+ *   percentile).
+ *
+ * Other automatic values cannot be scaled, so the command only lists them. It does not vary the strategies inside
+ * the attack `choose`.
+ *
+ * A default can differ between the points of a sweep, so synod scales each point's own value. A point keeps its
+ * default if the scaled value would be invalid. If other defaults depend on the varied key, they change with it, as
+ * they would under `--set`. */
 #include "scenarios/default_keys.h"
 
 #include "checks/lint.h"

@@ -14,7 +14,12 @@
  * `laptop` is an AMD Ryzen 7 7840U (Zen 4, 3.3 GHz), and `board` a Raspberry Pi 4 (Cortex-A72, 1.5 GHz), with their cores
  * and Gigabit Ethernet. Their costs are those of `server` times 0.715 and 3.68: the ratios of the times to verify an Ed25519
  * signature in the table of lib25519 20260614 (https://lib25519.cr.yp.to/speed.html; Zen 3: 127996 cycles at 2.45 GHz,
- * Zen 4: 123236, Cortex-A72: 288050). */
+ * Zen 4: 123236, Cortex-A72: 288050).
+ *
+ * Without a machine type, the signature schemes of `node.crypto` use published benchmarks: ed25519 on a Ryzen 7
+ * 3700X (github.com/IntersectMBO/cardano-base/pull/219), secp256k1 from its authors
+ * (github.com/bitcoin-core/secp256k1/pull/760), and bls12-381 on an i9-13900K
+ * (gist.github.com/wallentx/148b06e187b946d56c6a19e1db412301). */
 #include "machine_presets.h"
 
 #define MACHINE(kind, name, member) PARAM(kind, name, struct machine, member)

@@ -1,4 +1,11 @@
-/* See scenarios/variations.h. */
+/* See scenarios/variations.h.
+ *
+ * `--assumptions` keeps any machines, regions and transport that the scenario sets explicitly, and does not accept
+ * threshold searches. It skips a variation if the scenario already sweeps the varied key, if an attack or a fault
+ * would lose its effect, or if the runs would need more than about 20 times as many simulated events.
+ *
+ * Since `adaptive` can be weaker than the user's attack, the variation with this attack skips claims that an attack does
+ * harm. */
 #include "varied_attacks.h"
 
 #include "base/memory.h"

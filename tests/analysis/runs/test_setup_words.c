@@ -1,4 +1,4 @@
-/* The forms of a parameter's `means` that docs/reference/default-rules.md promises to modules. */
+/* The forms of a parameter's `means` that analysis/runs/setup_words.c promises to modules. */
 #include "test.h"
 
 #include "runs/setup_words.h"

@@ -1,5 +1,8 @@
 /* The participants of `dimweight` outside the replicas: owners set the rates and charge parcels; customers and
- * validators dispute bills and weights; all gateways measure a disputed parcel again. */
+ * validators dispute bills and weights; all gateways measure a disputed parcel again.
+ *
+ * Each validator has one customer. The customer disputes a bill if the tariff has changed since the parcel's first
+ * prediction, or if that validator predicted a lower weight and its prediction was rejected as an outlier. */
 #include "dimweight.h"
 
 #include "sim/real.h"

@@ -1,4 +1,10 @@
-/* See model_spread.h. */
+/* See model_spread.h.
+ *
+ * The protocols `none` and `eventual` have no common log, so a late gradient can join different rounds at different
+ * validators, and nothing brings their models together again.
+ *
+ * Since `none` does not retransmit a lost gradient, each loss makes a round with the default quorum wait for
+ * `patience`. */
 #include "model_spread.h"
 
 #include "kpi_value.h"

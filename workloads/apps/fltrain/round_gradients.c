@@ -1,5 +1,8 @@
 /* Computes the gradients of a round: first all honest ones, then those that the adversary sends instead. Ranks them for
- * a lying leader. */
+ * a lying leader.
+ *
+ * With `protocol: none`, attackers compute their gradients from the model of the first validator that reaches a
+ * round. */
 #include "gradient_steps.h"
 #include "gradient_versions.h"
 #include "nodes.h"

@@ -12,7 +12,14 @@
  *
  * To save messages, the validators tick only during the last three epochs of a wait.
  *
- * The start of the training waits for `patience` once if more than f validators are down from the beginning. */
+ * The start of the training waits for `patience` once if more than f validators are down from the beginning.
+ *
+ * With `quorum: auto`, the training starts when every running node has registered, or else after `patience` epochs.
+ *
+ * An epoch (a tick of the validators' shared clock) lasts at least as long as one consensus decision.
+ *
+ * The remaining validators must also supply enough gradients and stake for the round to be aggregated. With a
+ * committee, ending the wait early requires a full quorum of gradients and the attestations of all members. */
 #include "node_jobs.h"
 
 static void request_end(struct outside *outside, struct fl_nodes *training, uint32_t node, enum round_wait wait)

@@ -5,7 +5,10 @@
  *
  * A label belongs to its reading. It is ignored if the reading is missing, which a note tells, or is replaced by a later one
  * of the same item or window. A reading that `max_age` reuses counts once for each item, and a vector is faulty if any of its
- * readings is. */
+ * readings is.
+ *
+ * Letter case and full-width letters do not matter in a label, and the key `missing` does not apply to these
+ * columns. */
 #include "source_reader.h"
 
 #include "base/text_wrap.h"

@@ -2,7 +2,7 @@
  *
  * At each review, a rule gets what the log says about every validator. It may change the stakes, from which the keys
  * `order`, `seats` and `floor` then derive the members, or it may name the members itself.
- * docs/reference/membership-rules.md has the definitions. */
+ * docs/topics/membership.md has the definitions. */
 #ifndef WORKLOADS_MEMBERSHIP_RULE_H
 #define WORKLOADS_MEMBERSHIP_RULE_H
 
