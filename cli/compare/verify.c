@@ -85,10 +85,8 @@ static void name_causes(const char *path, const struct results_header *header)
 	size_t n = commit_length(header->source), n_own = commit_length(SYNOD_SOURCE);
 	bool file_fuses = n != strlen(header->source), this_fuses = n_own != strlen(SYNOD_SOURCE);
 	if (strcmp(header->synod_version, SYNOD_VERSION) != 0) {
-		printf("A correction between the two versions may explain the difference (see docs/upgrading.md). "
-			   "`synod run %s --set defaults={} -o NEW.h5` runs the scenario with the defaults and corrections of this "
-			   "version.\n",
-			path);
+		puts("A correction between the two versions may explain the difference (see docs/upgrading.md). Run your "
+			 "scenario file again to get the defaults and corrections of this version.");
 	}
 	if (n != n_own || strncmp(header->source, SYNOD_SOURCE, n) != 0) {
 		printf(
