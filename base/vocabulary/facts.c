@@ -128,6 +128,8 @@ const struct fact_trait fact_traits[] = {
 	{"tries hundreds of decisions",
 		"An attack runs the scorer and the aggregator about 200 times for each item, and three more times for each honest report."},
 	{"tries some decisions", "An attack runs the scorer and the aggregator about 20 times for each item."},
+	{"prepares the honest reports once",
+		"An aggregator sorts or compares the honest reports only once while an attack tries many decisions."},
 	{"converges slowly near a report",
 		"An aggregator needs thousands of steps if its result is almost one of the reports."},
 	{"generates its data", "A source of data draws new values in each replication."},

@@ -102,7 +102,9 @@ const struct aggregator aggregator_krum = {
 	.plugin = {PLUGIN("krum", krum_params, struct aggregator_common),
 		.summary = "selects the prediction that is closest to its n - f - 2 nearest neighbours, where f is `faulty` "
 				   "(Blanchard and others 2017)",
-		.facts = "has breakdown point faulty, depends on the order of reports", .finish = aggregator_finish},
+		.facts = "has breakdown point faulty, depends on the order of reports, "
+				 "prepares the honest reports once if before = none",
+		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.runs_on_majority = true,
 	.n_min = krum_n_min,
@@ -265,7 +267,8 @@ const struct aggregator aggregator_multi_krum = {
 		.summary = "mean of the `m` predictions with the best Krum scores, which are those closest to their nearest "
 				   "neighbours (Blanchard and others 2017)",
 		.facts =
-			"has breakdown point faulty, depends on the order of reports, removes nothing if faulty = 0 and m = auto",
+			"has breakdown point faulty, depends on the order of reports, removes nothing if faulty = 0 and m = auto, "
+			"prepares the honest reports once if before = none",
 		.finish = multi_krum_finish},
 	.uses_faulty = true,
 	.runs_on_majority = true,

@@ -1,5 +1,5 @@
 /* The CPU times from which the reader warns of slow runs. They are rough, and those of one machine: `./dev measure` has
- * the measurements `performance`, `costs` and `training`. */
+ * the measurements `performance` and `speed`. */
 #ifndef READER_MACHINE_TIMES_H
 #define READER_MACHINE_TIMES_H
 
@@ -12,6 +12,7 @@
 #define EXECUTION_S 1e-8  /* at one that does not */
 #define WEIGHT_S 8e-11    /* for each row and pass; training makes three passes, and a test one */
 #define RULE_S 7e-9       /* of a robust rule, for each number of each gradient */
+#define PREPARED_SHARE 0.12 /* of RULE_S, for each decision of an aggregator that has prepared the honest reports */
 #define SLOW_SEARCH_S 3   /* of a round in which an attack seeks the rows for which its rule converges slowly */
 #define SCRIPT_FACTOR 100 /* of RULE_S, for a script */
 #define BINARY_FACTOR 3   /* of RULE_S, for a program that gets the gradients in binary */

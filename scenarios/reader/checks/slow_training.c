@@ -42,6 +42,7 @@ static struct cost cost_of(const struct scenario *scenario, const struct scenari
 		decision_s *= SCRIPT_FACTOR;
 	}
 	if (plugin_declares(&part->value, "tries hundreds of decisions")) {
+		decision_s *= plugin_declares(&scenario->aggregator, "prepares the honest reports once") ? PREPARED_SHARE : 1;
 		const bool stalls = plugin_declares(&scenario->aggregator, "converges slowly near a report");
 		return (struct cost){700 * decision_s + (stalls ? SLOW_SEARCH_S : 0),
 			"`search: quick` is about 30 times as fast, but moves the aggregate up to 30 % less far"};
