@@ -70,7 +70,7 @@ const struct attack attack_gradient = {
 		.summary = "fast gradient sign method (FGSM): perturbs the input of its own model along the gradient, so "
 				   "that its prediction rises. In federated training, it perturbs its training samples so that "
 				   "their loss rises",
-		.facts = "replaces earlier lies, follows the gradient", .finish = attack_finish},
+		.facts = "replaces earlier lies, barely moves rows by default, follows the gradient", .finish = attack_finish},
 	.knows = "the features that it has observed, and how its own model's prediction changes with them (the "
 			 "gradient). It does not know the predictions of others. "
 			 "The attack overwrites the values of any attacks listed before it",

@@ -125,6 +125,8 @@ const struct fact_trait fact_traits[] = {
 	{"learns from a table",
 		"If a scorer's parameter specifies a table, the scorer's shared model is the same for all seeds and "
 		"numbers of validators."},
+	{"barely moves rows by default",
+		"In training, the default settings of an attack barely change the training samples."},
 	{"tries hundreds of decisions",
 		"An attack runs the scorer and the aggregator about 200 times for each item, and three more times for each honest report."},
 	{"tries some decisions", "An attack runs the scorer and the aggregator about 20 times for each item."},
