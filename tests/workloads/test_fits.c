@@ -213,7 +213,9 @@ TEST(lbfgs_finds_a_badly_scaled_minimum)
 {
 	SCOPED(arena, arena) = {};
 	double x[] = {9, -9, 9, -9, 9};
-	lbfgs_minimise(&(struct objective){5, x, hyperbolas, x}, 100, 0, &arena);
+	double far[5] = {[2] = NAN};
+	assert_false(lbfgs_minimise(&(struct objective){5, far, hyperbolas, far}, 100, 0, &arena));
+	assert_true(lbfgs_minimise(&(struct objective){5, x, hyperbolas, x}, 100, 0, &arena));
 	for (int j = 0; j < 5; j++) {
 		assert_near(x[j], j, 1e-6);
 	}

@@ -94,7 +94,7 @@ static bool is_flat(const struct search *search, double tolerance)
 	return true;
 }
 
-void lbfgs_minimise(const struct objective *objective, int64_t steps_max, double tolerance, struct arena *scratch)
+bool lbfgs_minimise(const struct objective *objective, int64_t steps_max, double tolerance, struct arena *scratch)
 {
 	const size_t n = objective->n;
 	struct search search = {.objective = objective,
@@ -106,10 +106,14 @@ void lbfgs_minimise(const struct objective *objective, int64_t steps_max, double
 		search.pairs[i] = (struct pair){arena_array(scratch, double, n), arena_array(scratch, double, n)};
 	}
 	search.value = objective->evaluate(objective->context, search.gradient);
+	if (!isfinite(search.value + kernels()->dot(search.gradient, search.gradient, n))) {
+		return false;
+	}
 	for (int64_t step = 0; step < steps_max && !is_flat(&search, tolerance); step++) {
 		find_ascent(&search);
 		if (!descend(&search) || !remember(&search)) {
-			return;
+			break;
 		}
 	}
+	return true;
 }

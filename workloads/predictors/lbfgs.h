@@ -13,7 +13,9 @@ struct objective {
 };
 
 /* Moves objective->x towards the minimum. Stops after `steps_max` steps, when no derivative exceeds `tolerance`, or when
- * rounding errors hide any further progress. Most steps evaluate the function once. */
-void lbfgs_minimise(const struct objective *objective, int64_t steps_max, double tolerance, struct arena *scratch);
+ * rounding errors hide any further progress. Most steps evaluate the function once. False: the function or its gradient is not
+ * finite at the start. */
+[[nodiscard]] bool lbfgs_minimise(
+	const struct objective *objective, int64_t steps_max, double tolerance, struct arena *scratch);
 
 #endif
