@@ -183,7 +183,7 @@ TEST(no_output_calls_a_rate_worse_because_attackers_were_removed)
 
 TEST(a_program_that_reviews_the_members_needs_permission_before_any_run)
 {
-	write_file("own.yaml", BASE "membership: {kind: external, command: ./review --fast}\n");
-	expect("$SYNOD run own.yaml -o own.h5", 2, "./review --fast");
-	expect("test -e own.h5", 1, NULL);
+	write_file("reviewer.yaml", BASE "membership: {kind: external, command: ./review --fast}\n");
+	expect("$SYNOD run reviewer.yaml -o reviewer.h5", 2, "./review --fast");
+	expect("test -e reviewer.h5", 1, NULL);
 }
