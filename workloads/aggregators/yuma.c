@@ -2,6 +2,7 @@
  * servers' incentives. The reward rule, scenarios/lua/yuma.lua, finds the same incentives on its way to the dividends.
  *
  * Source: the documentation of the consensus and run_epoch.rs in github.com/opentensor/subtensor, June 2026. */
+#include "row_kernels.h"
 #include "sender_memory.h"
 
 #include "workloads/rule_context.h"
@@ -58,9 +59,10 @@ static double consensus_of(
 }
 
 static void yuma_aggregate(
-	const void *settings, const struct rows *rows, uint32_t n_faulty, double *out, struct arena *scratch)
+	const void *settings, const struct rows *given, uint32_t n_faulty, double *out, struct arena *scratch)
 {
 	const struct yuma_settings *own = settings;
+	const struct rows by_sender = rows_by_sender(given, scratch), *rows = &by_sender; /* gaps have no ascending order */
 	const uint32_t n = rows->n;
 	if (rows->dims == 1) {
 		*out = 0;
