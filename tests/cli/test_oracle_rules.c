@@ -379,7 +379,8 @@ TEST(no_rule_knows_the_item_that_it_decides)
 		0, "completed");
 }
 
-/* Each validator gets all reports, but in its own order, and rounded readings are often equal. */
+/* Each validator gets all reports, but in its own order, and rounded readings are often equal. The items
+ * are far apart, so all validators decide them in the same order. */
 TEST(equal_reports_of_unequal_senders_make_no_validator_diverge)
 {
 	expect("awk 'BEGIN { print \"a,b,c,d,e,f,g,h,i,j,k,l\"; x = 7; for (i = 1; i <= 480; i++) { x = x * 75 % 65537; "
@@ -387,7 +388,8 @@ TEST(equal_reports_of_unequal_senders_make_no_validator_diverge)
 		0, NULL);
 	write_file("rounded.yaml",
 		"validators: 6\nprotocol: none\nstakes: [0.1, 0.7, 1.3, 0.3, 2.9, 1.1]\naggregator: crh\n"
-		"network: {latency: {kind: exponential, mean: 5 ms}}\nworkload: {kind: readings, data: rounded.csv, quorum: n}\n"
+		"network: {latency: {kind: exponential, mean: 5 ms}}\n"
+		"workload: {kind: readings, data: rounded.csv, quorum: n, arrivals: 0.01 /s}\n"
 		"claims: [{says: They agree., that: divergence = 0, in: every run}]\n");
 	expect("$SYNOD run rounded.yaml -q --require-claims --set 'workload.sources=[a, b, c, d, e, f]'", 0, NULL);
 	expect("$SYNOD run rounded.yaml -q --require-claims --set 'sweep={aggregator: [crh, yuma, foolsgold]}' "
