@@ -36,3 +36,6 @@ claims:
 
 # Results: with four attackers and the median, customers are overcharged by 2.7 % without disputes, but by 4.7 % with
 # them. With `quorum: n`, disputes lower the overcharge to 0.9 %.
+
+# A dispute has no grace period. With ten validators, it is therefore decided by the first seven measurements by
+# default, and four attackers can be a majority of these.

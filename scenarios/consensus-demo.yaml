@@ -104,3 +104,7 @@ claims:
     that: attack_size = 0.37
     margin: 5 %
     where: [case=mean, protocol=raft, "attacks.0.nodes=[0, 1, 2]"]
+
+# Consensus does worse with `quorum: 7` because the leader is an attacker, and a leader's own prediction is ordered
+# first. With an honest leader, this disadvantage disappears. Dropping consensus is no remedy, however, because each
+# validator then uses a different set of seven predictions, and their decisions often differ widely.

@@ -31,3 +31,11 @@ record: [validators, workers, reputation]
 # The bound W/(P + S) of docs/topics/workloads/jobs.md assumes that each offence costs the whole stake (`slash:
 # 1`, `restake: on`), that reputation has no effect (`reputation: off`), and that guesses are always wrong (`lazy_by:
 # agree`). In synod, validators never make mistakes when they recompute a result.
+
+# The contract also depends on the order of its transactions. Without consensus, a transaction can overtake an earlier
+# one for the same job, and a validator rejects a transaction that arrives too early. If network delays are random,
+# many jobs therefore remain unfinished in that validator's copy of the contract.
+
+# With the attack `{kind: choose, among: [honest, lazy]}`, workers learn which strategy earns more per job. Neither
+# these workers nor the bound above take into account that guessing needs only 10 % of the time that computing does.
+# In a busy market, a lazy worker can therefore earn less per job but more in total.

@@ -74,3 +74,9 @@ claims:
 # - a random leader at each review: 142 ms, 332 ms and 640 ms;
 # - a leader drawn by reputation: 142 ms, 156 ms and 512 ms;
 # - the leader with the best reputation: 129 ms, 139 ms and 140 ms.
+
+# Plain PBFT keeps a good leader, so silent attackers cost it little. The large gains that many papers report appear
+# only against a baseline whose leader rotates. Reputation helps most against leaders that are just fast enough to
+# avoid the timeout: with five of them, letting the best validator lead lowers the mean latency from 461 ms to 140 ms.
+# In return, the recorded votes add 25 % to the traffic, and attackers with `omit-votes` can capture more than f
+# seats.

@@ -36,3 +36,6 @@ sweep:
 zip:
   attacks.0.count: [0, 1, 2, 3, 4]
   aggregator.faulty: [0, 1, 2, 3, 4]
+
+# Results: The training tolerates three attackers among ten nodes only if the data are similar. Research question 17
+# examines this in more detail.

@@ -57,3 +57,5 @@ claims:
 # more rounds than if it waits. With delays of 50 ms, the late gradients are older, and keeping them is about as good
 # as waiting. This result depends on the learning rate, which we did not tune: with half the rate, keeping is best on
 # the slow network too.
+
+# Dropping late gradients gives the lowest accuracy after 20 s, because the seven slower nodes hardly ever contribute.

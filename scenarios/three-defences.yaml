@@ -53,3 +53,8 @@ claims:
     in: every run
     where: [aggregator=median, scorer=classifier, attacks.0.kind=honest]
     than: [scorer=none]
+
+# Results: With `--set 'sweep.scorer=[none, classifier, learned]' --kpi mae,mae_worst`, the worst-case error is 0.086
+# kg for the plain median. For the mean with `learned`, it is at least 0.27 kg. This is only a lower bound, because
+# synod has to search for the worst values and may miss them. The gap between the two defences grows further if the
+# attackers first behave well to earn the scorer's trust.

@@ -1,4 +1,8 @@
-"""Evaluates a trust model for a paper. docs/topics/trust.md explains the script."""
+"""Evaluates a trust model for a paper. docs/topics/trust.md explains the script.
+
+In this study, `Trust` has about the same error as `mad`, while `reputation` has a much larger error under the random
+and on-off attacks.
+"""
 from typing import Any
 
 import numpy
