@@ -230,9 +230,6 @@ class Copy:
 				self.changed.append(name)
 
 	def run(self, command, **more):
-		# meson.build may put /usr/bin first for Debian's Python, which would hide the compiler of the build.
-		if more.get("cwd") == self.build:
-			more.setdefault("env", dict(os.environ, PATH=os.environ["PATH"].removeprefix("/usr/bin:")))
 		return subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **more)
 
 	def compile(self, commands, name):

@@ -2,7 +2,7 @@
 where = [meson.project_source_root(), meson.project_build_root()]
 debian_first = environment()
 if not has_packages
-  debian_first.prepend('PATH', '/usr/bin')
+  debian_first.prepend('PATH', debian_python)
 endif
 test('guides/examples', find_program('guide.py'), args: where, suite: 'guides', timeout: 600, env: debian_first,
   depends: [synod] + mpi_module)
