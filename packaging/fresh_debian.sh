@@ -45,6 +45,10 @@ elif ! grep -qsx "VERSION_CODENAME=$suite" "$root/usr/lib/os-release" || [ -d "$
 	fail "$root is not empty and has no complete Debian $release; name a new folder, or its release in the variable DEBIAN"
 fi
 
+# Debian's installer adds the security updates, but debootstrap does not. Debian 12 has clang 22 only there.
+sed -n "s|^deb \(.*\) $suite main\$|deb \1-security $suite-security main|p" "$root/etc/apt/sources.list" \
+	>"$root/etc/apt/sources.list.d/security.list"
+
 clone=$(mktemp -d "$root/root/synod.XXXXXX")
 git clone --quiet --no-hardlinks "$repository" "$clone"
 mount -t proc proc "$root/proc"
