@@ -6,9 +6,9 @@ another interface, and both end with the process. Each case sends messages over 
 (tcp_replay.c) then sends messages of the same sizes at the same times in the model, or in the same turns. Prints the
 mean delays as a table, or the medians in slow start. Fails if a pair differs by more than 15 %, or 20 % in slow start.
 
-The model's TCP window is the one that the real receiver announces, and large messages are measured after the slow start.
-`slow-start` sends blocks of 50 kB, 250 kB and 1 MB on new connections, after idle times of 1 s and 4 s, and after pauses
-in which only votes are sent.
+The model's TCP window is the one that the real receiver announces, and large messages are measured after the slow
+start. `slow-start` sends blocks of 50 kB, 250 kB and 1 MB on new connections, after idle times of 1 s and 4 s, and
+after pauses in which only votes are sent.
 """
 import collections
 import contextlib
