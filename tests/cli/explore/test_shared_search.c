@@ -8,13 +8,14 @@
 #define FIT "calibrate s.yaml --to rows.csv --fit network.latency --figure none -q -j 1"
 #define WORST "explore s.yaml --worst latency_mean_s --runs 40 -q -j 1 -o "
 
-/* The states that are reached depend on all that was learnt before the interruption. */
+/* The states that are reached depend on all that was learnt before the interruption. The test waits for several
+ * records of about 25 kB, since the signal can tear the one that is being written. */
 TEST(a_killed_search_continues)
 {
 	write_file("s.yaml", SCENARIO);
 	expect("$SYNOD explore s.yaml --runs 150 -q -j 2" WITHOUT_TIMES " >whole.txt", 0, NULL);
 	expect("$SYNOD explore s.yaml --runs 1000000 -q -j 1 -o part 2>said & "
-		   "while kill -0 $! && ! find part -size +1k -type f 2>/dev/null | grep -q .; do sleep 0.01; done; "
+		   "while kill -0 $! && ! find part -size +100k -type f 2>/dev/null | grep -q .; do sleep 0.01; done; "
 		   "kill $!; wait; echo torn >>\"$(ls part/*.journal)\"; cat said",
 		0, "the same command continues the search");
 	expect("$SYNOD explore s.yaml --runs 150 -q -j 1 -o part 2>said" WITHOUT_TIMES
