@@ -237,10 +237,15 @@ TEST(a_lone_server_reuses_its_memory_although_no_time_passes)
 /* The sums of the nine clients take 2 MB in each round. */
 TEST(the_memory_of_an_aggregator_is_reused)
 {
+#ifdef SIM_POISONS
+	const int limit_mb = 600; /* the sanitized build does not use discarded memory again */
+#else
+	const int limit_mb = 60;
+#endif
 	assert_run(
 		run_text(SERVER
 			"workload: {kind: fltrain, model: mlp, hidden: 400, population: 9, cohort: 3, minibatch: 1, test_rows: 1, rounds: 50, server: plain}\n"
 			"aggregator: foolsgold\nstop: {memory: %d MB}\n",
-			60),
+			limit_mb),
 		"completed", "rounds = 50");
 }
