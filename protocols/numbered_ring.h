@@ -9,6 +9,9 @@
 #include <string.h>
 
 #define RECENT_MIN 8
+/* The rings of all validators grow together and lie one after another. Without this cache line between them, their current
+ * elements would compete for the same few sets of the processor's cache. */
+#define RECENT_STAGGER_BYTES 64
 
 static inline size_t recent_at(uint64_t number, size_t capacity)
 {
@@ -23,7 +26,7 @@ static inline void *recent_grow(
 		return old;
 	}
 	size_t n = *capacity == 0 ? RECENT_MIN : *capacity * 2;
-	char *grown = arena_alloc(arena, n * element_size);
+	char *grown = arena_alloc(arena, n * element_size + RECENT_STAGGER_BYTES);
 	for (uint64_t i = first; i <= last;) {
 		size_t at = recent_at(i, *capacity);
 		size_t n_adjacent = last + 1 - i < *capacity - at ? (size_t)(last + 1 - i) : *capacity - at;
