@@ -49,8 +49,7 @@ struct mandate {
 };
 
 struct group {
-	struct seating seating;                                            /* first, so that a seat leads here */
-	void (*receive)(struct node *seat, const struct message *message); /* of its protocol */
+	struct seating seating;
 	struct mandate mandate;
 	uint32_t quorum, reply_quorum;
 	uint32_t probes_per_test;
@@ -67,7 +66,6 @@ struct group_member {
 	uint32_t n_probes;         /* that it has seen ordered */
 	uint32_t known_leader;     /* of the upper protocol, as its gateway was last told */
 	bool owes_probe;           /* it submits the next probe after its present handler */
-	bool is_unsettled;         /* its group's protocol has left work for the end of the present handler */
 	bool has_represented;
 };
 
@@ -90,6 +88,7 @@ struct groups {
 	struct group_member *members; /* by validator */
 	struct protocol_forgery forgeries[LAYERS];
 	unverified_in unverified[LAYERS]; /* NULL: receivers verify all that a message shows */
+	uint64_t inspected_kinds;         /* of these two functions, as the world knows the kinds */
 	struct tally ordering, replying;  /* against the groups' quorums and reply quorums */
 	uint32_t quorum;                  /* of representatives */
 	uint32_t n_replying;              /* groups */
@@ -137,9 +136,7 @@ static inline bool is_inner_seat(const struct node *node)
 /* Updates the seat before its protocol runs. A seat that an attacker has held stays faulty, since it keeps its state. */
 static inline struct node *ready_seat(struct node *seat)
 {
-	const struct node *holder = node_real(seat);
-	seat->byzantine |= holder->byzantine;
-	seat->traffic->bytes_sent = holder->traffic->bytes_sent;
+	seat->byzantine |= node_real(seat)->byzantine;
 	return seat;
 }
 

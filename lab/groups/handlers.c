@@ -92,7 +92,6 @@ static void settle(struct node *node)
 	struct group_member *member = member_of(node);
 	struct group *group = member->group;
 	struct mandate *mandate = &group->mandate;
-	member->is_unsettled = false;
 	while (node->alive) {
 		if (group->successor == node->id) {
 			group->successor = NODE_NONE;
@@ -160,38 +159,24 @@ static __attribute__((noinline)) void receive_other(struct node *node, const str
 			node_log(node, "no seat in the layer of this message -> ignore it");
 		}
 	}
+	settle(node);
 }
 
-/* A message of the group's protocol to an honest validator, as its seat knows it. Nearly all messages take this short path. */
-static inline void give_to_seat(const struct group_member *member, const struct message *own)
-{
-	member->group->receive(member->seat, own);
-	if (member->is_unsettled) {
-		settle(node_real(member->seat));
-	}
-}
-
-static void receive_in_group(struct node *node, const struct message *own)
-{
-	give_to_seat(&groups_of(node)->members[node->id], own);
-}
-
+/* Nearly all messages are of the group's protocol, and go to an honest validator. */
 static void receive(struct node *node, const struct message *message)
 {
-	const struct groups *groups = groups_of(node);
-	const struct group_member *member = &groups->members[node->id];
-	const unsigned offset = groups->layers->kind_offset;
-	if (message->kind < MESSAGE_PROTOCOL + offset || node->byzantine) {
+	const struct group_member *member = &groups_of(node)->members[node->id];
+	struct seating *seating = &member->group->seating;
+	if (message->kind < MESSAGE_PROTOCOL + seating->kind_offset || node->byzantine) {
 		receive_other(node, message);
-		settle(node);
 		return;
 	}
-	const struct group_member *sender = &groups->members[message->from];
+	const struct group_member *sender = &groups_of(node)->members[message->from];
 	if (sender->group == member->group) {
 		struct message own = *message;
-		own.kind = (uint8_t)(message->kind - offset);
+		own.kind = (uint8_t)(message->kind - seating->kind_offset);
 		own.from = sender->index & (SIM_NODES_MAX - 1);
-		give_to_seat(member, &own);
+		seat_give(seating, member->seat, node, &own);
 	}
 }
 
@@ -213,6 +198,12 @@ static struct unverified unverified(struct node *node, const struct message *mes
 
 /* --- Other events --- */
 
+/* Adds the offset to each kind in a set of MESSAGE_KIND_BIT. */
+static uint64_t kinds_shifted(uint64_t kinds, unsigned offset)
+{
+	return kinds << offset % 64 | kinds >> -offset % 64;
+}
+
 static void start_seats(const struct seating *seating, enum layer layer)
 {
 	for (struct node *seat = seating->seats; seat < seating->seats + seating->m; seat++) {
@@ -222,8 +213,10 @@ static void start_seats(const struct seating *seating, enum layer layer)
 		}
 		groups_protocol_of(seat)->start(ready_seat(seat));
 		if (world->unverified != NULL && world->unverified != unverified) {
-			groups_of(seat)->unverified[layer] = world->unverified;
-			node_verify_only(seat, UINT64_MAX, unverified);
+			struct groups *groups = groups_of(seat);
+			groups->unverified[layer] = world->unverified;
+			groups->inspected_kinds |= kinds_shifted(world->inspected_kinds, seating->kind_offset);
+			node_verify_only(seat, groups->inspected_kinds, unverified);
 		}
 	}
 }
@@ -290,13 +283,20 @@ static bool shares_views(const void *settings)
 	return true;
 }
 
+static void set_short_way(struct seating *seating, const struct protocol *protocol)
+{
+	seating->short_way = protocol->receive;
+	seating->settle = settle;
+	seating->long_way = receive;
+}
+
 void handlers_wrap(struct groups *groups)
 {
-	const struct protocol *both = &groups->layers->both;
-	for (struct group *group = groups->list; group < groups->list + groups->layers->n_groups; group++) {
-		group->receive = groups->layers->inner->receive;
-		group->seating.short_way = receive_in_group;
-		group->seating.long_way = receive;
+	const struct layers *layers = groups->layers;
+	const struct protocol *both = &layers->both;
+	set_short_way(&groups->representatives, layers->upper);
+	for (uint32_t g = 0; g < layers->n_groups; g++) {
+		set_short_way(&groups->list[g].seating, layers->inner);
 	}
 	groups->of_validators = (struct protocol){.plugin = both->plugin,
 		.byzantine = both->byzantine,
@@ -321,7 +321,7 @@ void handlers_wrap(struct groups *groups)
 		.timer = timer,
 		.restart = restart,
 		.finish = finish,
-		.bytes = bytes,
+		.bytes = layers->inner->bytes != NULL || layers->upper->bytes != NULL ? bytes : NULL,
 		.view = view,
 		.height = both->height != NULL ? height : NULL,
 		.leader = leader};

@@ -4,6 +4,8 @@
  * the call then schedules itself again. */
 #include "world_inner.h"
 
+#include <string.h>
+
 #define TIMER_MARK 0xfe00 /* in the digest, beside the marks of the validators' own timers and crashes */
 
 void seating_stand_alone(struct seating *seating, size_t state_size, const struct seat_timing *timing)
@@ -22,10 +24,15 @@ void seat_move(struct node *seat, uint32_t validator)
 {
 	struct seating *seating = seat->seating;
 	assert(seating->timers != NULL);
+	assert(seating->is_lasting);
 	assert(seating->seat_of[validator] == NODE_NONE);
 	seating->seat_of[seating->members[seat->id]] = NODE_NONE;
 	seating->seat_of[validator] = seat->id;
+	const size_t size = seating->m * sizeof(*seating->members);
+	seating->members = memcpy(
+		arena_alloc(&seat->world->arena, size), seating->members, size); /* a roster has the old list */
 	seating->members[seat->id] = validator;
+	seating_make_lasting(seating);
 }
 
 void seat_timers_clear(struct node *seat)

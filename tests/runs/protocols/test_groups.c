@@ -1,5 +1,6 @@
 /* Consensus in groups: closed forms for messages, latency and throughput, the replacement of representatives, the bounds of
  * safety, the names in traces and rules, and the refusals. */
+#include "engine/digest.h"
 #include "traced.h"
 
 #include <stdio.h>
@@ -212,6 +213,24 @@ TEST(a_multicast_in_one_event_changes_nothing)
 			outcome_close(single);
 		}
 	}
+}
+
+/* Votes are always under way, so some of them are addressed to the former representative when its seat moves. */
+TEST(a_multicast_reaches_the_representatives_of_its_time)
+{
+	static const char *const delays[] = {"10 ms", "{kind: uniform, min: 10 ms, max: 10 ms}"};
+	char digests[2][DIGEST_TEXT];
+	for (size_t i = 0; i < 2; i++) {
+		struct study *study = study_open(
+			"validators: 22\nprotocol: {kind: pbft, batch: 1}\nnetwork: {latency: %s}\n"
+			"groups: {count: 5, protocol: {kind: raft, election_timeout: [200 ms, 300 ms]}}\n"
+			"workload: {kind: requests, arrivals: {kind: regular, rate: 100 /s}}\nstop: {items: 100}\n"
+			"faults: [{kind: crash, nodes: [1], from: 125 ms}]\n",
+			delays[i]);
+		run_with(study, nullptr, 0, digests[i]);
+		study_close(study);
+	}
+	assert_string_equal(digests[0], digests[1]);
 }
 
 static bool is_accepted(const char *upper, const char *groups, const char *more)
