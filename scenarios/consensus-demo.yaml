@@ -44,6 +44,7 @@ caption: >-
   {validators} validators predict the weights of parcels, and decide alone (none) or by consensus, on the median unless stated.
   Attackers add about 37 % (gradient) or evade the scorer (adaptive). Their predictions conflict in (c), and their proposals
   too in (d). In (e), the leader and three others attack, and errors over 10 % count.
+  In (f), each protocol has its default settings, with which only PBFT batches predictions.
   Points are means of {replications} runs with 95 % intervals.
 panels:
   - {title: Defences limit the error, kpi: mae, x: attacks.0.nodes, by: [aggregator, scorer], log: y,
