@@ -1,6 +1,7 @@
 /* The same bits everywhere: every shipped scenario has the digests that are kept in the tree, on a processor without
  * fused multiply-add as well. */
 #include "program.h"
+#include "sample.h"
 
 #include <glob.h>
 
@@ -29,6 +30,31 @@ static void expect_first_replications(const char *name)
 			 "awk -F, 'NR == 1 || $2 == 0' $all | { cmp - r.csv || " FUSES "; }");
 }
 
+/* A sample has only every seventh point of a scenario whose replication takes more than SLOW_S. Few sweeps have a key
+ * with seven values, of which the sample would see only one. */
+#define SAMPLE_STEP 7
+#define SLOW_S 10
+
+static bool is_slow(const char *name)
+{
+	char command[300];
+	snprintf(command, sizeof(command),
+		"awk -F, '$1 == \"%s.yaml\" && $2 > %d' $SOURCE/scenarios/seconds.csv | grep -q .", name, SLOW_S);
+	return system(command) == 0;
+}
+
+/* With as many shards as points, each shard is one point. */
+static void expect_some_points(const char *name)
+{
+	char commands[1000];
+	snprintf(commands, sizeof(commands),
+		"n=$(grep -c '^[0-9]*,0,' $all) && for point in $(seq 0 %d $((n - 1))); do " MASK
+		" $SYNOD run $scenario -q --force --set replications=1 --shard $point/$n -o $first > /dev/null && "
+		"$SYNOD show $first --csv | " AS_STORED " | tail -n 1 | { grep -xFf - $all || " FUSES "; } || exit; done",
+		SAMPLE_STEP);
+	expect_of(name, commands);
+}
+
 /* The others, if they are stored, with fused multiply-add: a sweep of more replications goes on from the first. */
 static void expect_all_replications(const char *name)
 {
@@ -48,6 +74,10 @@ TEST(shipped_scenarios_have_their_digests)
 		char name[100];
 		const char *file = strrchr(found.gl_pathv[i], '/') + 1;
 		snprintf(name, sizeof(name), "%.*s", (int)strcspn(file, "."), file);
+		if (sample_step(SAMPLE_STEP) > 1 && is_slow(name)) {
+			expect_some_points(name);
+			continue;
+		}
 		expect_first_replications(name);
 		expect_all_replications(name);
 	}

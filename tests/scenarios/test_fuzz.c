@@ -1,10 +1,12 @@
 /* The example with bytes changed, dropped, doubled and moved: whatever it is then, reading it ends,
  * with a scenario or with errors, and under sanitizers without a complaint. */
 #include "fakes.h"
+#include "sample.h"
 
 #include <stdio.h>
 
 #define TRIES 20000
+#define SAMPLE_STEP 5
 
 static uint64_t random_state = 20240607;
 
@@ -66,7 +68,7 @@ TEST(test_mutations)
 	FILE *out = fopen("/dev/null", "w");
 	assert_non_null(out);
 	size_t n_right = 0, n_wrong = 0;
-	for (size_t i = 0; i < TRIES; i++) {
+	for (size_t i = 0; i < TRIES; i += sample_step(SAMPLE_STEP)) {
 		memcpy(text, example, n_example);
 		size_t n = n_example;
 		for (size_t k = below(6) + 1; k > 0; k--) {

@@ -1,5 +1,6 @@
 /* Every application under every protocol and every attack: what does not fit is refused, what fits runs to an end, and
  * twice to the same one, in two threads at once. This walks the registries, and so knows of no kind by name. */
+#include "sample.h"
 #include "shipped.h"
 #include "study.h"
 
@@ -12,6 +13,9 @@
 #include <stdio.h>
 #include <string.h>
 #include <pthread.h>
+
+/* A sample still has each pair of an application, a protocol and an attack, apart from the shipped scripts. */
+#define SAMPLE_STEP 3
 
 /* Whatever the kind can't do without. */
 static void write_required(const struct attack *attack, char text[200])
@@ -76,13 +80,14 @@ static bool runs_the_same(struct study *study, const char *what)
 TEST(test_all_of_them)
 {
 	size_t n_fit = 0, n_refused = 0, n_completed = 0;
+	const size_t step = sample_step(SAMPLE_STEP);
 	for (size_t w = 0; workload_registry.plugins[w] != NULL; w++) {
 		for (size_t p = 0; protocol_registry.plugins[p] != NULL; p++) {
 			for (size_t a = 0; attack_registry.plugins[a] != NULL; a++) {
 				const struct attack *attack = (const void *)attack_registry.plugins[a];
 				const struct protocol *protocol = (const void *)protocol_registry.plugins[p];
 				const struct app *app = (const void *)workload_registry.plugins[w];
-				if ((is_shipped_script(&protocol->plugin) && (w + p + a) % 24 != 0) ||
+				if ((is_shipped_script(&protocol->plugin) && (w + p + a) % 24 != 0) || (w + p + a) % step != 0 ||
 					param_find(attack->plugin.params, "command") != NULL) {
 					continue;
 				}
@@ -100,5 +105,5 @@ TEST(test_all_of_them)
 		}
 	}
 	print_message("%zu fit, of which %zu completed; %zu are refused\n", n_fit, n_completed, n_refused);
-	assert_true(n_fit > 1000 && n_refused > 100 && n_completed > n_fit / 2);
+	assert_true(n_fit > 1000 / step && n_refused > 100 / step && n_completed > n_fit / 2);
 }
