@@ -1,4 +1,4 @@
-# Searches (studies/explore). The gate runs soak/schedules-* only under the sanitizers; `./dev soak` runs more.
+# Searches (studies/explore). The gate runs soak/sample_*, and `./dev soak` runs soak/schedules-*.
 soak_links = [libtest_runs, libbuiltin, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libresults]
 soak_dependencies = [testing, all_plugins, gsl, threads, hdf5, xxhash, sleef, yaml, libm]
 soak_includes = [inc_sim, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_results, inc_lab, inc_studies, include_directories('../runs')]
@@ -10,6 +10,9 @@ test('soak/found', program, args: 'found', suite: 'soak', timeout: 600)
 foreach part : ['0', '1']
   test('soak/schedules-' + part, program, args: ['soak', part, '2'],
     suite: 'soak', timeout: 600, priority: 30)
+endforeach
+foreach name : ['schedules', 'others']
+  test('soak/sample_' + name, program, args: ['soak', name], suite: 'soak', timeout: 600, priority: 30)
 endforeach
 
 # The same with planted bugs (protocols/planted.h): the protocols' own objects, compiled with them, come

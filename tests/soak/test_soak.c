@@ -1,5 +1,8 @@
-/* Searches of every protocol and application find nothing, with as many schedules as fit into the gate. `./dev soak` runs
- * more. */
+/* Searches of every protocol and application find nothing.
+ *
+ *     test_soak soak PART N_PARTS    searches a part of the protocols in full, as `./dev soak` does
+ *     test_soak soak schedules       runs a sample of the test `schedules`
+ *     test_soak soak others          runs a sample of the other tests */
 
 #include "test.h"
 
@@ -8,7 +11,6 @@
 #include "study.h"
 
 #include "studies/explore.h"
-#include "base/poison.h"
 
 #include "protocols/protocol.h"
 
@@ -16,18 +18,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The gate searches under the sanitizers, where a schedule takes four times as long. */
-#ifdef SIM_POISONS
-#define SEED 2
-#define RUNS 100
-#define WORKLOADS_STEP 4 /* each protocol gets every fourth application, since preparing a search takes seconds */
-#else
-#define SEED 1
-#define RUNS 600
-#define WORKLOADS_STEP 1
-#endif
+#define RUNS_MAX 600
 #define LIES_MAX 4000 /* schedules with too many liars, of which one is to break the protocol */
 #define PROTOCOLS_MAX 64
+
+struct effort {
+	uint64_t seed, n_runs;
+	size_t workloads_step; /* each protocol gets only every so-many-th application, since preparing a search is slow */
+};
+
+static struct effort effort;
 
 /* Every so-many-th protocol that there is: processes share them. Ends with NULL. */
 static const struct plugin *protocols[PROTOCOLS_MAX + 1];
@@ -76,7 +76,7 @@ TEST(schedules)
 	for (const struct plugin *const *plugin = protocols; *plugin != NULL; plugin++) {
 		struct study *study = open_frame((*plugin)->name, usual_workload(*plugin));
 		const struct explore_request request = {
-			.file = study->file, .seed = SEED, .n_runs = runs_of(*plugin, RUNS), .n_threads = 1};
+			.file = study->file, .seed = effort.seed, .n_runs = runs_of(*plugin, effort.n_runs), .n_threads = 1};
 		struct explore_result result;
 		char error[256];
 		if (!explore(&request, &result, error)) {
@@ -115,20 +115,21 @@ TEST(workloads)
 		"{kind: ledger, clients: 3}",
 	};
 	for (const struct plugin *const *plugin = protocols; *plugin != NULL; plugin++) {
-		size_t first = (size_t)(plugin - protocols) % WORKLOADS_STEP;
-		for (size_t w = first; w < sizeof(workloads) / sizeof(workloads[0]); w += WORKLOADS_STEP) {
+		size_t first = (size_t)(plugin - protocols) % effort.workloads_step;
+		for (size_t w = first; w < sizeof(workloads) / sizeof(workloads[0]); w += effort.workloads_step) {
 			const char *workload = exchanges_values(*plugin) ? exchanged_workload(w) : workloads[w];
 			if (plugin_declares(&(struct plugin_value){*plugin, NULL}, "promises convergence") &&
 				(strstr(workload, "fltrain") != NULL || strstr(workload, "verify") != NULL)) {
 				continue;
 			}
 			struct study *study = open_frame((*plugin)->name, workload);
-			const struct explore_request request = {.file = study->file, .seed = SEED, .n_runs = RUNS / 100};
-			char error[256], what[160], *texts[RUNS / 100];
+			const struct explore_request request = {
+				.file = study->file, .seed = effort.seed, .n_runs = effort.n_runs / 100};
+			char error[256], what[160], *texts[RUNS_MAX / 100];
 			if (!explore_scenarios(&request, texts, error)) {
 				fail_msg("%s, %s: %s", (*plugin)->name, workload, error);
 			}
-			for (uint64_t run = 0; run < (is_shipped_script(*plugin) ? w == first : RUNS / 100); run++) {
+			for (uint64_t run = 0; run < (is_shipped_script(*plugin) ? w == first : effort.n_runs / 100); run++) {
 				char *text = texts[run];
 				struct outcome *outcome = run_text("%srecord: [events]\n", text);
 				const struct run_request events = {.file = outcome->study->file, .schemas = &outcome->study->schemas};
@@ -140,7 +141,7 @@ TEST(workloads)
 				}
 				outcome_close(outcome);
 			}
-			for (uint64_t run = 0; run < RUNS / 100; run++) {
+			for (uint64_t run = 0; run < effort.n_runs / 100; run++) {
 				free(texts[run]);
 			}
 			study_close(study);
@@ -156,8 +157,8 @@ TEST(too_many_liars_break_protocols)
 		bool breaks = protocol->ordered && protocol->forgery != NULL;
 		struct study *study = open_frame((*plugin)->name, usual_workload(*plugin));
 		const struct explore_request request = {.file = study->file,
-			.seed = SEED,
-			.n_runs = breaks ? LIES_MAX : runs_of(*plugin, RUNS / 4),
+			.seed = effort.seed,
+			.n_runs = breaks ? LIES_MAX : runs_of(*plugin, effort.n_runs / 4),
 			.n_threads = 1,
 			.beyond = true,
 			.first = true,
@@ -175,6 +176,10 @@ TEST(too_many_liars_break_protocols)
 
 TESTS_MAIN(argc, argv)
 {
+	effort = argc == 2 ? (struct effort){2, 100, 4} : (struct effort){1, RUNS_MAX, 1};
+	if (argc == 2) {
+		(strcmp(argv[1], "schedules") == 0 ? cmocka_set_test_filter : cmocka_set_skip_filter)("schedules");
+	}
 	size_t part = argc > 2 ? strtoul(argv[1], NULL, 10) : 0, n_parts = argc > 2 ? strtoul(argv[2], NULL, 10) : 1, n = 0;
 	for (size_t i = 0; protocol_registry.plugins[i] != NULL && n < PROTOCOLS_MAX; i++) {
 		const struct protocol *protocol = (const void *)protocol_registry.plugins[i];
