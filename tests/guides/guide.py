@@ -352,6 +352,8 @@ def follow(source, build, guide):
 	"""Returns what was done, as text."""
 	with open(guide) as file:
 		blocks = blocks_of(file.read())
+	if not any(name or kind == "console" for _, kind, name, _ in blocks):
+		return "no examples" # and so no copy of the tree
 	folder = tempfile.mkdtemp(prefix="synod-guide-")
 	n_files = n_commands = 0
 	left_out = []
