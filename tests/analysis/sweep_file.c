@@ -356,18 +356,31 @@ char *file_text(const char *directory, const char *name)
 	return text;
 }
 
-char *caption_of(const char *directory, const char *name)
+/* Joins the labels whose line has `style`. */
+static char *labels_of(const char *directory, const char *name, const char *style)
 {
 	char *script = file_text(directory, name), *end = script;
 	assert_non_null(script);
 	for (const char *line = script; (line = strstr(line, "set label '")) != NULL;) {
 		line += strlen("set label '");
 		size_t n = strcspn(line, "'");
-		memmove(end, line, n);
-		end += n;
-		*end++ = ' ';
+		if (memmem(line, strcspn(line, "\n"), style, strlen(style)) != nullptr) {
+			memmove(end, line, n);
+			end += n;
+			*end++ = ' ';
+		}
 		line += n;
 	}
 	*end = '\0';
 	return script;
+}
+
+char *caption_of(const char *directory, const char *name)
+{
+	return labels_of(directory, name, "");
+}
+
+char *note_of(const char *directory, const char *name)
+{
+	return labels_of(directory, name, "left tc rgb grey_note font font_note");
 }

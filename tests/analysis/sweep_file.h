@@ -68,6 +68,9 @@ char *file_text(const char *directory, const char *name);
 /* The texts that stand in a figure's script, on one line: captions are broken into several. */
 char *caption_of(const char *directory, const char *name);
 
+/* Only the sentences below the figure, on one line. */
+char *note_of(const char *directory, const char *name);
+
 /* Checks that each part stands in the text, or, after NOT, that it does not; frees the text. */
 #define NOT "\a"
 #define expect_text(text, ...) expect_parts(text, (const char *const[]){__VA_ARGS__, NULL})

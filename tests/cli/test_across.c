@@ -1,4 +1,5 @@
 /* The options --across and --where of the summary. The law in tests/laws/across.py compares the cells. */
+#include "printed_notes.h"
 #include "program.h"
 
 ALL_TESTS_WITH(make_folder, remove_folder);
@@ -85,7 +86,9 @@ TEST(a_table_for_a_paper_says_why_a_winner_may_be_unfair)
 	write_file("s.yaml", SENSORS "sweep: {aggregator: [median, trimmed-mean], attacks.0.count: [2, 3]}\n");
 	expect("$SYNOD run s.yaml -q --set attacks.0.kind=random --latex --kpi mae --across attacks.0.count 2>/dev/null", 0,
 		"outnumber the default of aggregator.faulty");
-	expect("$SYNOD run s.yaml -q --latex --kpi mae --across attacks.0.count 2>&1 | grep -c outnumber", 1, "0\n");
+	expect_words("$SYNOD run s.yaml -q --latex --kpi mae --across attacks.0.count | grep footnotesize",
+		"\\par\\smallskip\\noindent\\parbox{\\linewidth}{\\footnotesize $\\pm$ gives the half-width of the # \\% "
+		"confidence interval (Student's t). The columns differ in attackers. All runs of the table completed. }");
 	write_file(
 		"s.yaml", "workload: requests\nstop: {items: 5}\nsweep: {protocol: [raft, eventual], validators: [3, 5]}\n");
 	expect("$SYNOD run s.yaml -q --latex --kpi latency_mean_s --across validators 2>/dev/null", 0,

@@ -1,4 +1,5 @@
 /* Outputs state the size of an attack, and the number of its attackers. */
+#include "printed_notes.h"
 #include "rule_outputs.h"
 
 ALL_TESTS_WITH(make_folder, remove_folder);
@@ -23,9 +24,8 @@ TEST(a_jump_that_the_training_sees_is_named)
 {
 	write_file("t.yaml", "validators: 4\nprotocol: none\nworkload: dimweight\npredictor: {kind: ridge, drift: jump}\n");
 	expect("$SYNOD check t.yaml", 0, "the training data are shifted too");
-	expect(
-		"$SYNOD check t.yaml --set 'predictor.drift={kind: jump, from: 0 s}' 2>&1 | grep 'are shifted too'", 1, NULL);
-	expect("$SYNOD check t.yaml --set predictor.drift=linear 2>&1 | grep 'are shifted too'", 1, NULL);
+	expect_prose("$SYNOD check t.yaml --set 'predictor.drift={kind: jump, from: 0 s}' -q", "");
+	expect_prose("$SYNOD check t.yaml --set predictor.drift=linear -q", "");
 }
 
 #define SEVEN \
@@ -49,9 +49,11 @@ TEST(the_attackers_of_one_attack_are_not_called_all_attackers)
 	write_file("names.txt", "2 attackers = both\n");
 	expect("$SYNOD show t.h5 --kpi mae --latex --names names.txt", 0, "both");
 	/* The second attack only repeats attackers of the swept one. */
-	expect(RUN_IT("--set 'attacks.0.nodes=[1]' --set 'sweep={attacks.1.nodes: [[1], [1, 2], [1, 2, 3]]}'")
-			   FIGURE("--kind line --kpi mae") " | grep 'inflation attackers'",
-		1, NULL);
+	expect_words(
+		RUN_IT(
+			"--set 'attacks.0.nodes=[1]' --set 'sweep={attacks.1.nodes: [[1], [1, 2], [1, 2, 3]]}'") "$SYNOD show t.h5 --latex --kpi mae 2>notes | sed -n '/toprule/,/midrule/p'",
+		"results: t.h5 \\toprule & \\multicolumn{#}{c}{mean} \\\\ & \\multicolumn{#}{c}{absolute} \\\\ attackers & "
+		"\\multicolumn{#}{c}{error (kg)} \\\\ \\midrule");
 }
 
 TEST(severity_marks_f_only_for_attackers_that_it_bounds)

@@ -52,7 +52,7 @@ TEST(a_load_just_below_the_capacity_may_not_have_settled)
 	write_file("t.yaml",
 		"validators: 4\nprotocol: raft\nnetwork: {bandwidth: 24 Mbit/s}\nworkload: {kind: requests, size: 1 kB, arrivals: {kind: regular, rate: 920 /s}}\n");
 	expect("$SYNOD run t.yaml", 0, "or prove to be overloaded");
-	expect("$SYNOD run t.yaml --set 'workload.arrivals.rate=500 /s' | grep 'prove to be overloaded'", 1, NULL);
+	expect_prose("$SYNOD run t.yaml --set 'workload.arrivals.rate=500 /s'", "one run");
 }
 
 TEST(a_slow_primary_stays_below_the_timeout_of_each_chained_protocol)
@@ -123,7 +123,8 @@ TEST(a_note_about_a_mean_reaches_the_related_kpis)
 	write_file("t.yaml", "protocol: raft\nworkload: {kind: readings, data: t.csv, quorum: n}\nscorer: mad\n");
 	expect(
 		"$SYNOD run t.yaml -o equal.h5 && $SYNOD stats equal.h5 --kpi rmse | tr '\\n' ' ' | grep 'like this'", 0, NULL);
-	expect("$SYNOD stats equal.h5 --kpi latency_p99_s | tr '\\n' ' ' | grep 'like this'", 1, NULL);
+	expect_words("$SYNOD stats equal.h5 --kpi latency_p99_s",
+		"latency_p99_s (s) over # run: mean # Nothing is swept, so that there is nothing to compare.");
 }
 
 TEST(the_note_on_congestion_names_a_short_client_timeout)
@@ -141,10 +142,9 @@ TEST(retraining_against_a_drifting_formula_gets_a_warning)
 	write_file("t.yaml",
 		"validators: 4\nprotocol: raft\nworkload: dimweight\npredictor: {kind: ridge, drift: linear, retrain_at: [2 s]}\n");
 	expect("$SYNOD check t.yaml", 0, "Set `workload.volumetric: off`");
-	expect("$SYNOD check t.yaml --set workload.volumetric=off 2>&1 | grep 'volumetric: off`'", 1, NULL);
-	expect("$SYNOD check t.yaml --set predictor.drift.feature=ln_density 2>&1 | grep 'volumetric: off`'", 1, NULL);
-	expect(
-		"$SYNOD check t.yaml --set 'predictor={kind: ridge, drift: linear}' 2>&1 | grep 'volumetric: off`'", 1, NULL);
+	expect_prose("$SYNOD check t.yaml --set workload.volumetric=off -q", "");
+	expect_prose("$SYNOD check t.yaml --set predictor.drift.feature=ln_density -q", "");
+	expect_prose("$SYNOD check t.yaml --set 'predictor={kind: ridge, drift: linear}' -q", "[lost_key]");
 }
 
 TEST(offers_and_traits_follow_the_parameters)

@@ -57,7 +57,7 @@ TEST(known_laws_are_found)
 	within(output.out, " sigma: ", .3, .02);
 	within(output.out, "loss: ", .02, .1);
 	within(output.out, " receive: ", 90, .001);
-	assert_null(strstr(output.out, "Disagrees"));
+	assert_non_null(strstr(output.out, "or only by chance")); /* it replaces the list of disagreements */
 	output_free(&output);
 	output = calibrated("latency: {kind: exponential, mean: 3 ms, min: 1 ms}", "");
 	within(output.out, "exponential, mean: ", 3, .02);

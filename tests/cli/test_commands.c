@@ -566,7 +566,9 @@ TEST(draws_latencies_up_to_the_end)
 		0, NULL);
 	expect("$SYNOD plot stalled.h5 -o open --force --format svg --kind latency-cdf && cat open/latency-cdf.dat", 0,
 		"\n80 95.5 "); /* 191 of the 200 planned items */
-	expect("grep -c unanswered open/latency-cdf.gp", 1, "0");
+	expect_words(CAPTION_OF("open/latency-cdf.gp"),
+		"Curves are from one replication. The numbers are the curves’ medians. †: some runs halted. The value "
+		"leaves out unfinished work.");
 }
 
 /* One group is never answered, and so has no latency: gnuplot once died of a bar's number without a bar. */

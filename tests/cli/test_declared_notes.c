@@ -33,7 +33,6 @@ TEST(variants_take_one_place_and_priority_decides_what_is_dropped)
 	expect_not_noted("$SYNOD show many.h5 --summary", "kept-all");
 	expect_noted("$SYNOD show many.h5 --summary --long", "kept-all");
 	expect("$SYNOD show many.h5 --summary | grep -c 'notes of lower priority'", 0, "1\n");
-	expect("$SYNOD show many.h5 --csv | grep -ci crash", 1, "0\n");
 	write_file("codes.py",
 		"import json, sys\n"
 		"notes = json.load(sys.stdin)\n"

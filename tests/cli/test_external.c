@@ -1,4 +1,5 @@
 /* Programs that are nodes of their own: what they agree on is judged, twice the same, and what fails is said. */
+#include "printed_notes.h"
 #include "program.h"
 
 #include <signal.h>
@@ -276,15 +277,14 @@ TEST(messages_of_services_are_counted)
 }
 
 #define BROADCAST "--set workload='{kind: broadcast, clients: 2, settle: 1 s}' "
-#define NOTE "no program asked for a timer"
+#define NO_TIMER "no program asked for a timer"
 
 TEST(lost_messages_without_timers_get_a_note)
 {
-	expect(RUN BROADCAST "--set faults='[{kind: loss, probability: 0.5}]'", 0, NOTE);
-	expect(RUN BROADCAST "--set faults='[{kind: crash, nodes: [1], from: 25 ms, until: 45 ms}]'", 0, NOTE);
-	expect(AS("timer") BROADCAST "--set faults='[{kind: loss, probability: 0.5}]' >out 2>&1; "
-								 "grep unsafe out && ! grep '" NOTE "' out",
-		0, NULL);
+	expect(RUN BROADCAST "--set faults='[{kind: loss, probability: 0.5}]'", 0, NO_TIMER);
+	expect(RUN BROADCAST "--set faults='[{kind: crash, nodes: [1], from: 25 ms, until: 45 ms}]'", 0, NO_TIMER);
+	expect_prose(AS("timer") BROADCAST "-q --set faults='[{kind: loss, probability: 0.5}]' || true",
+		"one run run # is unsafe: delivery broken at # s at client c0, transaction # [unsafe]");
 }
 
 TEST(who_falls_silent_is_named)

@@ -1,4 +1,5 @@
 /* A run checks the guarantee of its aggregator, and a note names the part that let the liars in. */
+#include "printed_notes.h"
 #include "rule_outputs.h"
 
 ALL_TESTS_WITH(make_folder, remove_folder);
@@ -77,8 +78,8 @@ TEST(approximate_agreement_says_what_it_needs)
 	write_file(
 		"t.yaml", "validators: 4\nprotocol: {kind: approximate, rule: asynchronous, rounds: 1}\nworkload: vector\n");
 	expect("$SYNOD check t.yaml 2>&1", 0, "f = 1 needs 6 validators");
-	expect("$SYNOD check t.yaml --set faulty=0 2>&1 | grep 'needs 6'", 1, NULL);
-	expect("$SYNOD check t.yaml --set validators=6 2>&1 | grep 'needs 6'", 1, NULL);
+	expect_prose("$SYNOD check t.yaml --set faulty=0 -q", "");
+	expect_prose("$SYNOD check t.yaml --set validators=6 -q", "");
 	expect("$SYNOD check t.yaml --set network.topology=ring 2>&1", 1,
 		"must be `full` for approximate: its validators do not forward messages, and `ring` does not connect all of them directly\n");
 }

@@ -1,4 +1,5 @@
 /* Common mistakes get a hint that works, and the demo's sentences follow from its results. */
+#include "printed_notes.h"
 #include "program.h"
 
 static int prepare(void **state)
@@ -59,7 +60,7 @@ TEST(a_large_result_names_the_key_that_compresses_it)
 	write_file("large.yaml",
 		"validators: 1\nprotocol: central\nworkload: requests\nstop: {items: 50000}\nrecord: [decisions]\n");
 	expect("$SYNOD run large.yaml -q -o large.h5", 0, " MB: `compress: on`");
-	expect("$SYNOD run large.yaml -q -o less.h5 --set stop.items=100 2>said && ! grep compress said", 0, NULL);
+	expect_prose("$SYNOD run large.yaml -q -o less.h5 --set stop.items=100", "one run results: less.h5");
 }
 
 TEST(scenarios_get_hints)
@@ -68,7 +69,8 @@ TEST(scenarios_get_hints)
 	expect("$SYNOD check b.yaml --set 'attacks=[{kind: equivocate, count: 1}]'", 0, NULL);
 	expect("$SYNOD check b.yaml --set protocol=raft,qbft", 1, "--set 'sweep.protocol=[raft,qbft]'");
 	expect("$SYNOD check b.yaml --set validators=4,7,10", 1, "--set 'sweep.validators=[4,7,10]'");
-	expect("$SYNOD check b.yaml --set stop.items=1,5 2>&1 | grep -c sweep", 1, "0");
+	expect_words("! $SYNOD check b.yaml --set stop.items=1,5",
+		"--set stop.items=#,#: error: stop.items must be a whole number from # to # or `unlimited`, got #,#");
 }
 
 TEST(the_fields_words_lead_to_their_names)
@@ -171,7 +173,7 @@ TEST(wrong_values_do_not_reach_the_code_that_uses_them)
 TEST(commands_get_hints)
 {
 	expect("$SYNOD eval rows.csv krum", 2, "reward rule comes first: write `synod eval krum rows.csv`");
-	expect("$SYNOD optimize 2>&1 | grep -c 'synod list'", 1, "0");
+	expect_words("! $SYNOD optimize", "synod: error: there is no command 'optimize'; see `synod --help`");
 	expect("$SYNOD jolteon", 2, "`synod list jolteon`");
 	expect("$SYNOD list aggregators | grep -c '^  krum  \\|^    before '", 0, "1\n");
 	expect("$SYNOD list aggregators --long", 0, "\n    before ");
@@ -221,7 +223,7 @@ TEST(the_weighted_median_is_said_to_use_the_weights_of_links)
 		"validators: 3\nstakes: [4, 3, 4]\nworkload: dimweight\nstop: {items: 3}\nprotocol: exchange\n"
 		"network: {topology: {kind: matrix, file: links.csv}}\naggregator: {kind: weighted-median, faulty: 1}\n"
 		"attacks: [{kind: targeted, nodes: [1], offset: 500}]\n");
-	expect("COLUMNS=999 $SYNOD run s.yaml -q >said 2>&1 && ! grep 'ignores the weights' said && cat said", 0,
-		"The weights of the links favour the attackers");
+	expect("COLUMNS=999 $SYNOD run s.yaml -q", 0, "The weights of the links favour the attackers");
+	expect_prose("$SYNOD check s.yaml -q", "[note] [note]");
 	expect("$SYNOD check s.yaml -q --set aggregator=median", 0, "ignores the weights");
 }

@@ -191,7 +191,7 @@ TEST(rules_without_true_values)
 	only_first_is_idle("aggregator: first.lua\naudit: {@}", "share: 1, delay: 1 h", "share: 0", "learned nothing");
 }
 
-/* `check` has the note with the first settings, and not with the second. */
+/* `check` has the note with the first settings. With the second, it has only the notes on `attacks.1`, if any. */
 static void only_first_is_noted(const char *format, const char *noted, const char *plain, const char *wanted)
 {
 	const char *gap = strchr(format, '@');
@@ -201,7 +201,7 @@ static void only_first_is_noted(const char *format, const char *noted, const cha
 	expect("$SYNOD check s.yaml -q", 0, wanted);
 	snprintf(text, sizeof(text), "protocol: raft\n%.*s%s%s\n", (int)(gap - format), format, plain, gap + 1);
 	write_file("s.yaml", text);
-	expect("$SYNOD check s.yaml -q >out 2>&1 && ! grep 'in training\\|removes nothing' out", 0, NULL);
+	expect("$SYNOD check s.yaml -q 2>said && ! grep note: said | grep -vF '`attacks.1`'", 0, NULL);
 }
 
 TEST(parts_that_mislead_in_training)
@@ -230,31 +230,32 @@ TEST(parts_that_slow_a_training)
 	expect("printf '" LARGE
 		   ", test_rows: 1500}\n' >s.yaml; $SYNOD check s.yaml -q 2>&1 | grep 'is slow.*evaluate_every'",
 		0, NULL);
-	expect("$SYNOD check s.yaml -q --set workload.evaluate_every=10 2>out && ! grep 'is slow' out", 0, NULL);
-	expect(
-		"printf 'validators: 5\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: adaptive, count: 1}]\n' >s.yaml; $SYNOD check s.yaml -q 2>out && ! grep 'is slow' out",
-		0, NULL);
-	expect("$SYNOD check s.yaml -q --set aggregator=geometric-median 2>out && ! grep 'is slow' out", 0, NULL);
+	expect_prose("$SYNOD check s.yaml -q --set workload.evaluate_every=10", "");
+	expect_prose(
+		"printf 'validators: 5\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: adaptive, count: 1}]\n' >s.yaml; $SYNOD check s.yaml -q",
+		"");
+	expect_prose("$SYNOD check s.yaml -q --set aggregator=geometric-median", "");
 	expect("$SYNOD check s.yaml -q --set aggregator=phocas.lua 2>&1 | grep 'adaptive. is slow'", 0, NULL);
 }
 
-static void only_first_says(const char *command, const char *other_setting, const char *words)
+/* `prose` is all that the command says with the other setting. */
+static void only_first_says(const char *command, const char *other_setting, const char *words, const char *prose)
 {
 	char line[400];
-	snprintf(line, sizeof(line),
-		"$SYNOD %s s.yaml -q 2>&1 | grep '%s' && $SYNOD %s s.yaml -q --set '%s' >out 2>&1 && ! grep '%s' out", command,
-		words, command, other_setting, words);
+	snprintf(line, sizeof(line), "$SYNOD %s s.yaml -q 2>&1 | grep '%s'", command, words);
 	expect(line, 0, NULL);
+	snprintf(line, sizeof(line), "$SYNOD %s s.yaml -q --set '%s'", command, other_setting);
+	expect_prose(line, prose);
 }
 
 TEST(deadlines_and_networks_that_mislead_in_training)
 {
 	write_file("s.yaml",
 		"validators: 1\nprotocol: central\nnetwork: {latency: 30 ms}\nworkload: {kind: fltrain, server: plain, population: 20, rounds: 3, patience: 2, answers: {dropout: 0.3, time: 3 s}}\n");
-	only_first_says("check", "workload.population=none", "does not delay");
+	only_first_says("check", "workload.population=none", "does not delay", "[note] [note]");
 	write_file("s.yaml",
 		"validators: 9\nprotocol: exchange\nworkload: {kind: fltrain, rounds: 30}\nattacks: [{kind: adaptive, count: 1, about: model}]\n");
-	only_first_says("check", "attacks.0.about=step", "is slow");
+	only_first_says("check", "attacks.0.about=step", "is slow", "");
 }
 
 TEST(rules_that_assume_no_liar)

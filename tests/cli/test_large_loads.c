@@ -1,4 +1,5 @@
 /* What `check` and `run` say about large loads: bundles, overload, and the memory of training. */
+#include "printed_notes.h"
 #include "program.h"
 
 #define LOAD \
@@ -31,7 +32,7 @@ TEST(bundles_that_change_the_batching_get_a_note)
 	expect(
 		"$SYNOD check networks/hotstuff --set workload.bundle=4", 0, "`mempool.size` allows 4 requests instead of 1");
 	expect("$SYNOD run load.yaml --set workload.bundle=50", 0, "fewer than three bundles");
-	expect(CHECK "--set workload.bundle=50 2>&1 | grep -c 'whole bundles'", 1, "0\n");
+	expect_prose(CHECK "--set workload.bundle=50 -q", "");
 }
 
 TEST(commands_count_the_real_requests_of_bundles)
@@ -47,7 +48,7 @@ TEST(commands_count_the_real_requests_of_bundles)
 TEST(long_runs_get_a_size_of_bundles)
 {
 	expect("$SYNOD check networks/narwhal --set stop.time=1h", 0, "may take minutes; with `workload.bundle: 40`");
-	expect("$SYNOD check networks/narwhal 2>&1 | grep -c 'may take minutes'", 1, "0\n");
+	expect_prose("$SYNOD check networks/narwhal -q", "");
 }
 
 TEST(a_collapse_gets_a_note_with_its_cause)
@@ -66,7 +67,7 @@ TEST(check_states_the_memory_of_training)
 	expect(CHECK "--set workload.worker_momentum=0.9", 0, "about 3.1 GB");
 	expect(CHECK "--set protocol=exchange", 0, "about 5.3 GB");
 	expect(CHECK "--set 'attacks=[{kind: alie, count: 9}]'", 0, "about 3.4 GB");
-	expect(CHECK "--set validators=20 2>&1 | grep -c ' GB of memory'", 1, "0\n");
+	expect_prose(CHECK "--set validators=20 -q", "");
 }
 
 /* The model has 10,010 weights, so a round keeps ten gradients of 4 bytes for each, and 24 bytes of the model. */
@@ -78,8 +79,8 @@ TEST(check_states_the_memory_that_a_lagging_validator_costs)
 	expect(CHECK "--set 'faults=[{kind: isolate, nodes: [3]}]'", 0, "up to 1.28 GB of memory");
 	expect(CHECK "--set protocol=pbft --set 'attacks=[{kind: silent, nodes: [3]}]'", 0, "which `attacks.0` can cause");
 	expect(CHECK "--set protocol=none --set network.loss=0.05", 0, "each round keeps 3.2 MB");
-	expect(CHECK "--set 'faults=[{kind: crash, nodes: [3]}]' 2>&1 | grep -c ' GB of memory'", 1, "0\n");
-	expect(CHECK "--set network.loss=0.05 --set workload.rounds=100 2>&1 | grep -c ' GB of memory'", 1, "0\n");
+	expect_prose(CHECK "--set 'faults=[{kind: crash, nodes: [3]}]' -q", "");
+	expect_prose(CHECK "--set network.loss=0.05 --set workload.rounds=100 -q", "");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);

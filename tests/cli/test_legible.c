@@ -1,4 +1,5 @@
 /* Figures stay legible with any values and names, agree in their colours, and say which options they ignore. */
+#include "printed_notes.h"
 #include "program.h"
 
 #define RUN "$SYNOD run s.yaml -q --force -o r.h5 >/dev/null && "
@@ -64,7 +65,7 @@ TEST(options_without_an_effect_are_named)
 		"validators: 4\nworkload: requests\nstop: {items: 2}\nprotocol: raft\nsweep: {validators: [3, 4, 5]}\n");
 	expect(RUN PLOT "--kind box --x validators", 0, "--x has no effect on a figure of kind `box`.");
 	expect(PLOT "--kind panels --by validators --without front | grep -c 'has no effect'", 0, "2\n");
-	expect(PLOT "--kind line --x validators | grep -c 'has no effect'", 1, "0\n");
+	expect_words(PLOT "--kind line --x validators", "f.svg");
 	expect(PLOT "--kind over-time", 2, "`series` draws KPIs over time");
 	expect(PLOT "--kpi items,messages", 2, "--kpi takes one KPI");
 }

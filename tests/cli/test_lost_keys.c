@@ -1,4 +1,5 @@
 /* A stated key that a sweep or --set replaces gets a note, if it would have changed the point. */
+#include "printed_notes.h"
 #include "program.h"
 
 #define BASE "validators: 4\nworkload: dimweight\nstop: {items: 5}\n"
@@ -44,7 +45,7 @@ TEST(no_note_if_nothing_is_lost)
 		char text[400];
 		snprintf(text, sizeof(text), BASE "%s", texts[i]);
 		write_file("s.yaml", text);
-		expect("$SYNOD check s.yaml -q 2>said && ! grep '" LOST "' said", 0, NULL);
+		expect_prose("$SYNOD check s.yaml -q", "");
 	}
 }
 
@@ -56,9 +57,8 @@ TEST(a_result_stores_the_note_on_its_sweep)
 
 TEST(no_shipped_scenario_loses_a_key_or_omits_signatures)
 {
-	expect("for scenario in $SOURCE/scenarios/*.yaml $SOURCE/scenarios/*/*.yaml; do "
-		   "$SYNOD check \"$scenario\" -q || exit; done 2>said && ! grep -e '" LOST
-		   "' -e 'the size of signatures' said",
+	expect(
+		"for scenario in $SOURCE/scenarios/*.yaml $SOURCE/scenarios/*/*.yaml; do $SYNOD check \"$scenario\" -q --json || exit; done >said && ! grep -e lost_key -e 'the size of signatures' said",
 		0, NULL);
 	write_file("lone.lua", "function request(transaction) commit(transaction + 1, transaction) end\n");
 	write_file("s.yaml", BASE "node: {sign: 1 ms}\nsweep: {protocol: [pbft, lone.lua]}\n");

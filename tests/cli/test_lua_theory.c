@@ -1,4 +1,5 @@
 /* A script states its traits and its textbook numbers. */
+#include "printed_notes.h"
 #include "program.h"
 
 /* Validator 0 proposes, and commits when all have answered. */
@@ -47,9 +48,9 @@ TEST(theory_is_a_function_of_the_scenario)
 TEST(readers_of_a_result_notice_a_changed_script)
 {
 	write_file("mine.lua", "theory{source = 'me', messages = 15}\n" PROTOCOL);
-	expect(
-		"$SYNOD run s.yaml -q -o e.h5 && $SYNOD stats e.h5 --kpi messages_per_instance --theory 2>&1 | grep -c changed",
-		1, "0\n");
+	expect_prose("$SYNOD run s.yaml -q -o e.h5 && $SYNOD stats e.h5 --kpi messages_per_instance --theory",
+		"one run results: e.h5 messages_per_instance compared with theory Theory: me. n includes identical runs. "
+		"errors: the difference from theory in standard errors; it is above # at # of # points.");
 	write_file("mine.lua", "theory{source = 'me', messages = 16}\n" PROTOCOL);
 	const char *note = "mine.lua has changed since e.h5 was made";
 	expect("$SYNOD stats e.h5 --kpi messages_per_instance --theory --json 2>&1 >/dev/null", 0, note);

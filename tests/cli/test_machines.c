@@ -1,4 +1,5 @@
 /* What users see of mixed machines: refusals, labels, notes, `why`, and the shipped study. */
+#include "printed_notes.h"
 #include "program.h"
 
 #include <math.h>
@@ -72,8 +73,8 @@ TEST(large_signatures_get_a_caution_if_they_are_aggregated)
 {
 #define JOLTEON(form) CHECK "--set 'protocol={kind: jolteon, signatures: " form "}' --set node.signature_size="
 	expect(JOLTEON("aggregate") "2420B", 0, "node.signature_size does not apply to aggregates");
-	expect(JOLTEON("aggregate") "96B 2>&1 | grep -c 'to aggregates'", 1, "0\n");
-	expect(JOLTEON("list") "2420B 2>&1 | grep -c 'to aggregates'", 1, "0\n");
+	expect_prose(JOLTEON("aggregate") "96B -q", "");
+	expect_prose(JOLTEON("list") "2420B -q", "");
 }
 
 /* Four cores make 80 predictions of 50 ms a second, and 100 items arrive. */
@@ -87,7 +88,9 @@ TEST(notes_name_the_validator_that_limits_and_why_names_its_machine)
 	expect("$SYNOD why s.yaml " SLOW_SOURCES, 0, "the CPU of validator 4, a board that does not vote, limits the");
 	expect("$SYNOD why s.yaml " SLOW_LINK, 0, "the network interface of validator 0, a laptop that votes, limits");
 	expect("$SYNOD why s.yaml", 0, "  v0 is a server that votes\n");
-	expect("$SYNOD why s.yaml | grep -c limits", 1, "0\n");
+	expect_words("$SYNOD why s.yaml | tail -n 1",
+		"`--item N` also explains how an item's value was decided; `--worst` selects the item with the largest "
+		"error");
 	expect(RUN
 		"--set 'predictor={kind: oracle, cost: 10 ms}' --set 'stop.time=3 s' --set 'zip={node.like.first.slowdown: [1, 20], node.like.others.slowdown: [5, 1]}'" ONE_LINE,
 		0, "another validator is the busiest");
@@ -100,7 +103,11 @@ TEST(a_board_whose_reports_come_in_time_is_no_limit)
 		"validators: 4\nprotocol: pbft\nnode: {like: {first: server, count: 3, others: board}}\nstop: {items: 500}\n"
 		"workload: {kind: readings, data: {kind: walk, noise: 2, every: 0.2 ms}, quorum: n}\n");
 	expect("$SYNOD run all.yaml" ONE_LINE, 0, "validator 3 is the busiest, but it does not limit the throughput");
-	expect("$SYNOD why all.yaml | grep -c 'limits the'", 1, "0\n");
+	expect_words("$SYNOD why all.yaml | tail -n 1",
+		"note on the whole run: validator # is the busiest, but it does not limit the throughput, because the "
+		"others can form a quorum without it. It may fall ever further behind, and it adds latency if it leads. "
+		"To judge the spare capacity, look at validator # instead. It is needed for a quorum, and is busy # % of "
+		"the time");
 	expect("$SYNOD why all.yaml --set 'node.sign=[0s, 0s, 0s, 5ms]'", 0, "validator 3, a board that votes, limits");
 }
 
@@ -111,9 +118,16 @@ TEST(a_board_that_no_quorum_needs_is_no_limit)
 		"validators: 7\nnode: {like: {first: server, count: 6, others: {kind: board, slowdown: 10}}}\n"
 		"network: {latency: 2 ms}\nworkload: {kind: dimweight, arrivals: 100 /s}\nstop: {time: 2 s}\n"
 		"predictor: {kind: oracle, cost: 10 ms}\nsweep: {protocol: [none, central, raft, pbft, hotstuff], voters: [7, 4]}\n");
-	expect("$SYNOD run spare.yaml >said && ! grep 'limit the throughput:' said && cat said" ONE_LINE, 0,
+	expect("$SYNOD run spare.yaml -q -o spare.h5" ONE_LINE, 0,
 		"note: validator 6 is the busiest, but it does not limit the throughput");
-	expect("$SYNOD why spare.yaml | grep -c 'limits the'", 1, "0\n");
+	expect_prose("$SYNOD show spare.h5 --summary",
+		"in every row: corrupted # % each row is one random run, so differences may be chance (set "
+		"`replications`); all runs completed [bottleneck]");
+	expect_words("$SYNOD why spare.yaml | tail -n 1",
+		"note on the whole run: validator # is the busiest, but it does not limit the throughput, because the "
+		"others can form a quorum without it. It may fall ever further behind, and it adds latency if it leads. "
+		"To judge the spare capacity, look at validator # instead. It is needed for a quorum, and is busy # % of "
+		"the time");
 	expect("$SYNOD why spare.yaml --set workload.quorum=n", 0, "validator 6, a board that votes, limits");
 	/* Under `none`, the board's own clients wait for its scorer. */
 	expect("$SYNOD why spare.yaml --set 'predictor.cost=0 s' --set 'scorer={kind: mad, cost: 10 ms}'", 0,
@@ -166,6 +180,7 @@ TEST(a_slow_node_limits_a_training_that_waits_for_it)
 	write_file("s.yaml",
 		"validators: 7\nprotocol: pbft\nworkload: {kind: fltrain, rounds: 6}\n"
 		"faults: [{kind: slow-node, nodes: [5], delay: 20 ms}]\n");
-	expect("$SYNOD run s.yaml 2>&1 | grep -c 'does not limit'", 1, "0\n");
+	expect_prose("$SYNOD run s.yaml -q -o s.h5 --force", "one run [default-suspected] [bottleneck] results: s.h5");
+	expect("COLUMNS=999 $SYNOD show s.h5 --summary", 0, "the CPUs limit the throughput: the one at validator 5 ");
 	expect("$SYNOD run s.yaml --set workload.quorum=5 2>&1", 0, "does not limit");
 }

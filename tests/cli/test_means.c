@@ -1,4 +1,5 @@
 /* Real runs of which some stall, never recover or repeat one value: outputs say so (docs/topics/statistics.md). */
+#include "printed_notes.h"
 #include "program.h"
 
 static int prepare(void **state)
@@ -101,7 +102,8 @@ TEST(an_unfinished_outage_is_a_lower_bound)
 	expect("$SYNOD stats cut.h5 --kpi outage_max_s --words", 0, "only a lower bound");
 	expect("$SYNOD stats cut.h5 --kpi outage_max_s --words", 0, "not compared");
 	expect("$SYNOD stats cut.h5 --kpi outage_max_s --worst-over stop.time --json", 0, "\"worst\": \"1.9");
-	expect("$SYNOD stats cut.h5 --kpi outage_max_s --json | grep -c 'lower bound'", 1, "0");
+	expect_words("$SYNOD stats cut.h5 --kpi outage_max_s --json | grep -o '\"[A-Za-z][^\"]* [^\"]*\"' | sort -u",
+		"\"ended in a long wait or ended before an awaited event\"");
 	expect("$SYNOD run late.yaml -q --set replications=1 --set 'faults.0.nodes=[0, 1]' --set liveness_bound=2s", 0,
 		"because the run ended before a recovery");
 }

@@ -30,7 +30,7 @@ TEST(each_output_names_completed_runs_beyond_the_bound)
 {
 	run_both();
 	expect("grep '^ *4 ' table.txt", 0, "too many attackers");
-	expect("grep '^ *5 .*too many' table.txt", 1, NULL);
+	expect("grep '^ *5  *completed  ' table.txt", 0, NULL);
 	expect("cat alarm.txt", 0, "5 of 10 runs " TOO_MANY);
 	expect("$SYNOD show both.h5", 0, "5 " TOO_MANY);
 	expect("$SYNOD show both.h5 --latex", 0, "more than f members attacked");
@@ -104,7 +104,7 @@ TEST(check_keeps_what_follows_the_members)
 		   "all=$($SYNOD $slow | sed -n 's/.*view_timeout: auto .*members: //p') && test -n \"$all\" && "
 		   "$SYNOD $slow --set \"sweep={protocol.view_timeout: [auto, $all]}\"",
 		0, NULL);
-	expect("$SYNOD check one.yaml 2>&1 | grep 'stays empty'", 1, NULL);
+	expect_prose("$SYNOD check one.yaml -q", "");
 	write_file("fixed.yaml", BASE);
 	expect("$SYNOD check fixed.yaml", 0, "membership` stays empty without the key");
 }
@@ -162,7 +162,10 @@ TEST(no_output_calls_a_rate_worse_because_attackers_were_removed)
 	expect("$SYNOD run rates.yaml -q -o rates.h5 >rates.txt; grep -E '^[a-z]+: [A-Z]' rates.txt | grep -v _" ONE_LINE,
 		0, "undecided: Harmful. undecided: Helpful. supported: Blind.");
 	expect("$SYNOD show rates.h5 --kpi detection_recall", 0, LEAVE);
-	expect("$SYNOD show rates.h5 --kpi detection_recall -w membership=none | grep '" LEAVE "'", 1, NULL);
+	expect_prose("$SYNOD show rates.h5 --kpi detection_recall -w membership=none",
+		"means over # replications; ±: half-width of the # % confidence interval (Student's t) these are # of # "
+		"points; the table omits points that --where excludes [too-few-to-reject] claims on all points (`show "
+		"--claims`): # supported, # undecided, # contradicted");
 	expect("$SYNOD stats rates.h5 --kpi detection_f1 --by membership -w scorer=reputation --words", 0,
 		"not compared, because the removal");
 	expect(

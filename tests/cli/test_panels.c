@@ -1,4 +1,5 @@
 /* A scenario's own figure, the names of its cases, and attacks that share their attackers. */
+#include "printed_notes.h"
 #include "program.h"
 
 /* Three sources report 10, and liars add 6 or 12, so that the error of the mean is 2 or 4 for each liar. */
@@ -183,9 +184,13 @@ TEST(a_caption_names_a_default_that_breaks_an_aggregator)
 	"attacks: [{kind: targeted, count: 1}]\nsweep: {aggregator: [median, " rule "], attacks.0.count: [3, 4, 5]}\n"
 	expect_of(TRIMMED("trimmed-mean"), RUN DRAW CAPTION, 0,
 		"outnumber the default of aggregator.faulty (trimmed-mean, 4 attackers).");
-	expect("where='--kind line --kpi latency_mean_s'; " DRAW "grep -c outnumber f.gp", 1, "0");
-	expect("where='--where aggregator=median'; " DRAW "grep -c outnumber f.gp", 1, "0");
-	expect_of(TRIMMED("{kind: trimmed-mean, faulty: 3}"), RUN DRAW "grep -c outnumber f.gp", 1, "0");
+	expect_words("where='--kind line --kpi latency_mean_s'; " DRAW CAPTION_OF("f.gp"),
+		"Curves are from one replication. These values do not depend on aggregator.");
+	expect_words("where='--where aggregator=median'; " DRAW CAPTION_OF("f.gp"),
+		"Each point is from one replication. The runs have the aggregator median.");
+	expect_of(TRIMMED("{kind: trimmed-mean, faulty: 3}"), RUN DRAW "true", 0, NULL);
+	expect_words(CAPTION_OF("f.gp"),
+		"Each point is from one replication. Markers or lines are enlarged where others would hide them.");
 }
 
 TEST(a_caption_names_the_points_at_which_an_attack_never_began)
@@ -326,10 +331,10 @@ TEST(a_report_shows_the_means_of_claims_and_averages_no_cases)
 	expect_of(STUDY
 		"replications: 10\nclaims: [{says: Less., that: mae lower, where: [case=small, aggregator=mean, attacks.0.count=1], than: case=large}]\n",
 		RUN "$SYNOD report r.h5 -o r.html && grep Less r.html", 0, "error 2 against 4 </small></summary>");
-	expect(
-		"$SYNOD run consensus-demo -q --force --set replications=1 --set stop.items=2 -o r.h5 >/dev/null && "
-		"$SYNOD report r.h5 -o r.html && sed 's/<[^>]*>//g' r.html | tr -s '\\n\\t' ' ' | grep -c 'ed over [a-z, ]*case'",
-		1, "0");
+	expect_words(
+		"$SYNOD run consensus-demo -q --force --set replications=1 --set stop.items=2 -o r.h5 >said 2>&1 && $SYNOD report r.h5 -o r.html >said && sed 's/<[^>]*>//g' r.html | tr -s '\\n\\t' ' ' | grep -o '[a-z]* over [a-z][^.]*' | sort -u",
+		"average over the different cases of zip are omitted averaged over items mean over its attackers means "
+		"over replications value over protocol");
 }
 
 TEST(a_panel_marks_its_bound)
@@ -352,7 +357,7 @@ TEST(the_caption_of_an_author_gets_only_the_caveats)
 		"panels: [{kpi: messages, x: attacks.0.nodes, where: kpi.within=1 s}]\n",
 		RUN DRAW "printf '<'; " CAPTION, 0, "<Raft, {lying}: 100 % `false`. ‡: some runs were unsafe.");
 	expect("grep -c \"^set label '‡' at first 1,\" f.gp", 0, "1");
-	expect("sed -i 's/kpi: messages/kpi: unsafe/' s.yaml && " RUN DRAW "grep -c '‡\\|were unsafe' f.gp", 1, "0");
+	expect("sed -i 's/kpi: messages/kpi: unsafe/' s.yaml && " RUN DRAW "grep -c ‡ f.gp", 1, "0");
 	expect_of(STUDY "caption: [a, b]\n", "$SYNOD check s.yaml", 1, "`caption` must be one text");
 }
 

@@ -1,4 +1,5 @@
 /* `readings`: answers worked out by hand, formulas, and the messages about tables that cannot be used. */
+#include "printed_notes.h"
 #include "program.h"
 
 #include <math.h>
@@ -333,7 +334,7 @@ TEST(a_biased_sensor_of_a_new_study_is_not_on_another_scale)
 		"s1,s2,s3,s4\n30.1,30.2,29.9,37.1\n31.2,31.1,31.3,38.2\n32.3,32.1,32.2,39.3\n30.6,30.4,30.5,37.4\n"
 		"29.2,29.1,29.3,36.3\n");
 	expect("$SYNOD new biased --data t.csv >/dev/null && grep -h 'sources:' biased.yaml", 0, "[s1, s2, s3, s4]");
-	expect("$SYNOD check biased.yaml 2>&1 | grep -c 'different scale'", 1, "0");
+	expect_prose("$SYNOD check biased.yaml -q", "[note]");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);

@@ -1,5 +1,6 @@
 /* The sources of a table: their names in keys, files, tables and figures, notes about their clocks, and gaps in their
  * vectors. tests/python/test_clocks.py compares windows and ages with pandas. */
+#include "printed_notes.h"
 #include "rule_outputs.h"
 
 /* The errors are 0, 2 and 5. */
@@ -43,8 +44,7 @@ static void expect_unit(const char *header, const char *heading)
 	char table[200];
 	snprintf(table, sizeof(table), "%s\n10,10,12,15\n20,20,22,25\n", header);
 	begin(table);
-	expect(
-		"$SYNOD run s.yaml -q --force -o u.h5 2>notes >log && ! grep 'compared without conversion' notes log", 0, NULL);
+	expect_prose("$SYNOD run s.yaml -q --force -o u.h5", "one run results: u.h5");
 	expect(
 		"$SYNOD plot u.h5 --kind box --kpi mae -o u.svg >log && grep -o 'mean absolute error[^<]*' u.svg | sed 's/$/;/'",
 		0, heading);

@@ -1,4 +1,5 @@
 /* A result file has the notes, settings and facts that its readers need, however it was made. */
+#include "printed_notes.h"
 #include "program.h"
 
 #include "base/spelling.h"
@@ -85,7 +86,10 @@ TEST(the_limits_of_a_protocol_reach_statistics_of_one_file_and_of_two)
 		   "$SYNOD run p.yaml -q -o q.h5 --set 'sweep={protocol.kind: [sampled, pbft]}'",
 		0, NULL);
 	expect("$SYNOD stats q.h5 --kpi unsafe", 0, "does not guarantee agreement");
-	expect("$SYNOD stats p.h5 q.h5 --kpi unsafe --where protocol=pbft | grep -c 'guarantee agreement'", 1, "0");
+	expect_words("$SYNOD stats p.h5 q.h5 --kpi unsafe --where protocol=pbft",
+		"unsafe (share of runs) by file; pairs are runs with the same seed, which share their random numbers "
+		"McNemar: exact test of the pairs that differ. Holm: p of this test, adjusted for # comparison. Intervals "
+		"and tests need more than one pair (`replications: #`).");
 	expect("$SYNOD stats p.h5 q.h5 --kpi mae --where protocol=sampled", 0, "not consensus");
 }
 

@@ -152,7 +152,9 @@ TEST(ranks_the_keys_of_a_formula)
 	expect("$SYNOD stats sample.h5 --kpi latency_mean_s --words", 0,
 		"correction, `workload.size` had no detectable effect");
 	expect("$SYNOD plot sample.h5 --format svg", 0, "figures/influence.svg\nfigures/scatter.svg\n");
-	expect("grep -c 'pale ones' figures/influence.gp", 1, "0\n");
+	expect_words(CAPTION_OF("figures/influence.gp"),
+		"Bars are Sobol indices from # points. Numbers and lines give the total index and its # % CI. Unexplained "
+		"variance: # %.");
 	expect("$SYNOD plot sample.h5 --kind influence --kpi throughput_per_s -o rate.svg && cat rate.gp", 0, "pale ones");
 }
 

@@ -1,4 +1,5 @@
 /* A terminal gets short forms of long lists and tables, and a pipe gets everything. */
+#include "printed_notes.h"
 #include "program.h"
 
 /* Writes what a terminal of 80 columns shows to the file `screen`. */
@@ -44,8 +45,11 @@ TEST(a_long_table_is_shortened_only_on_a_terminal)
 	expect(ON_SCREEN("show s.h5 --summary") "cat screen", 0, "the first 60 of 63 points");
 	expect(ON_SCREEN("show s.h5 --summary --long") "grep '^900 B  *9 ' screen", 0, NULL);
 	expect("grep '^system ' screen", 0, "raft");
-	expect("$SYNOD show s.h5 --summary >all && ! grep 'the first' all && grep '^900 B  *9 ' all", 0, NULL);
-	expect(ON_SCREEN("run s.yaml -q --set 'sweep={validators: [3, 4]}'") "! grep 'the first' screen", 0, NULL);
+	expect("$SYNOD show s.h5 --summary >all && grep '^900 B  *9 ' all", 0, NULL);
+	expect_words("cat all", "in every row: latency # ms no row depends on chance; all runs completed");
+	expect_words(ON_SCREEN("run s.yaml -q --set 'sweep={validators: [3, 4]}'") "sed '/^system/,$d' screen",
+		"--set sweep={validators: [#, #]}: note: this removes `workload.size` from the sweep in every row: "
+		"latency # ms no row depends on chance; all runs completed");
 }
 
 TEST(gas_is_shown_only_if_the_scenario_uses_it)

@@ -100,15 +100,22 @@ TEST(the_summary_has_only_the_notes_and_violations_of_the_chosen_points)
 		"sweep: {aggregator: [mean, median], protocol: [raft, pbft], attacks.0.nodes: [[0], []]}\n"
 		"claims: [{says: Safe., that: unsafe = 0}]\n");
 	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, NULL);
-	expect(
-		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=pbft -w aggregator=median >said && ! grep 'is unsafe' said && cat said",
-		0, "the default `protocol.view_timeout`");
+	expect("$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=pbft -w aggregator=median", 0,
+		"the default `protocol.view_timeout`");
+	expect_prose("$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=pbft -w aggregator=median",
+		"these columns are the same for all values of attacks.#.nodes: means over # replications; ±: half-width "
+		"of the # % confidence interval (Student's t) these are # of # points; the table omits points that "
+		"--where excludes; unsafe or unfinished runs occur at # of the others [default-wait] claims on all points "
+		"(`show --claims`): # supported, # undecided, # contradicted");
 	expect(
 		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=raft >said && ! grep -e view_timeout -e Safe said && cat said",
 		0, "is unsafe");
-	expect(
-		"$SYNOD show s.h5 --summary --long --kpi mae,latency_mean_s -w 'attacks.0.nodes=[]' >said && ! grep 'is unsafe' said && cat said",
-		0, "latency_mean");
+	expect("$SYNOD show s.h5 --summary --long --kpi mae,latency_mean_s -w 'attacks.0.nodes=[]' >said && cat said", 0,
+		"latency_mean");
+	expect_words("cat said",
+		"means over # replications; ±: half-width of the # % confidence interval (Student's t) these are # of # "
+		"points; the table omits points that --where excludes; unsafe or unfinished runs occur at # of the others "
+		"claims on all points (`show --claims`): # supported, # undecided, # contradicted");
 	expect_not_noted("$SYNOD show s.h5 --summary --long -w 'attacks.0.nodes=[]'", "default-wait", "default-suspected");
 	expect("cat said", 0, "unsafe or unfinished runs occur at 2 of the others");
 	expect("cat said", 0, "0 supported, 0 undecided, 1 contradicted");

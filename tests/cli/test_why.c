@@ -1,4 +1,5 @@
 /* `why` names planted causes. tests/laws/test_why.py compares its numbers with the tables. */
+#include "printed_notes.h"
 #include "program.h"
 
 static int prepare(void **state)
@@ -114,9 +115,14 @@ TEST(an_answered_item_stays_answered)
 	expect(
 		"$SYNOD why s.yaml --set protocol=raft --set workload.quorum=n --set stop.items=40 --set 'attacks=[{kind: equivocate, nodes: [0]}]'",
 		0, "\n7 items have no answer; `--item 4`");
-	expect(
-		"$SYNOD why s.yaml --item 4 --set protocol=raft --set workload.quorum=n --set 'attacks=[{kind: equivocate, nodes: [0]}]' >out; ! grep '^faults and' out && cat out",
-		0, "has no answer");
+	expect_words(
+		"$SYNOD why s.yaml --item 4 --set protocol=raft --set workload.quorum=n --set 'attacks=[{kind: equivocate, nodes: [0]}]'",
+		"item # has no answer at the end of the run, # ms received, committed, executed: number of validators; "
+		"replies: number that the client has received note on the whole run: some clients never got an answer, "
+		"for example the gateway of validator #. They may have been cut off, ignored or too slow. Throughput, "
+		"availability and costs were measured only until the last request arrived, so they leave out the later "
+		"waiting. Check the KPI `unanswered` before you compare runs the run is unsafe: log-matching broken at # "
+		"s at validators # and #, instance #; `synod trace` of the same run shows its events");
 	expect(
 		"$SYNOD why s.yaml --item 0 --set 'faults=[{kind: crash, nodes: [0, 1, 2, 3], from: 1 ms}]' | grep '^faults and'",
 		0, NULL);

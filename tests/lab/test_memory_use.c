@@ -81,9 +81,10 @@ TEST(shared)
 	struct ended also = run_within("raft", "1 GiB", (struct memory_allowance){MIB, 1});
 	assert_int_equal(strncmp(also.reason, "memory: this run uses ", 21), 0);
 	struct ended free = run_within("raft", "unlimited", (struct memory_allowance){MIB, 1});
-	assert_true(strstr(free.reason, "memory") == NULL);
+	const struct ended unbounded = run_within("raft", "unlimited", none);
+	assert_string_equal(free.digest, unbounded.digest);
 	struct ended alone = run_within("raft", "none", (struct memory_allowance){1000000 * MIB, 1000000});
-	assert_true(strstr(alone.reason, "memory") == NULL);
+	assert_string_equal(alone.digest, unbounded.digest);
 }
 
 /* Only a leader of Raft keeps something about each other server. */

@@ -173,7 +173,7 @@ class Notes(unittest.TestCase):
             (row,), = run(PARCELS | {"attacks": [{"kind": kind, "nodes": [1, 2, 3]}],
                                      "membership": {"kind": "steps", "members": list(range(m))}})
             self.assertGreater(row["time_over_bound_s"], 0)
-            self.assertEqual("too many attackers" in row["notes"], is_marked, (kind, m))
+            self.assertEqual("members-over-bound" in row["note_records"], is_marked, (kind, m))
 
     def test_the_default_minimum_gets_a_warning_where_it_cancels_a_change(self):
         for m in (3, 4):
@@ -182,7 +182,10 @@ class Notes(unittest.TestCase):
                                ({"kind": "steps"}, {"faults": [step(1, 0, list(range(m)))]})):
                 for stated in ({}, {"minimum": 4}):
                     done = synod("check", "-", scenario=PARCELS | keys | {"membership": rule | stated})
-                    self.assertEqual((done.returncode, "is cancelled" in done.stderr), (0, m == 3 and not stated), rule)
+                    is_noted = m == 3 and not stated
+                    notes = [line for line in done.stderr.splitlines() if "note: " in line]
+                    self.assertEqual(done.returncode, 0)
+                    self.assertEqual(["is cancelled" in note for note in notes if "minimum" in note], [True] * is_noted)
 
     def test_the_estimate_follows_the_first_members(self):
         scenario = PARCELS | {"workload": "dimweight", "membership": FIRST_FOUR, "stop": {"items": 1000000}}

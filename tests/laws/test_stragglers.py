@@ -96,8 +96,9 @@ def main():
         others = [Study(scenario | keys).table()[0] for keys in ({}, crash)]
         harm = harm_of(study.table()[0], others, delay_s)
         wrong = ""
-        if scenario["protocol"]["kind"] in FIXED_LEADER and \
-                re.search(rf"the one at validator {straggler}\b", study.call("show", "s.h5", "--notes", "--json")):
+        if scenario["protocol"]["kind"] in FIXED_LEADER and any(
+                re.search(rf"validator {straggler}\b", note) and "does not limit the throughput" not in note
+                for note in study.notes("bottleneck")):
             wrong = "a note calls the straggler the limit"
         n_missed += bool(harm)
         n_wrong += bool(wrong)

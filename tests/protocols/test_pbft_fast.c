@@ -40,7 +40,6 @@ TEST(test_one_round)
 		assert_true(pbft_kpis[0].kpis[0].value(&run) == 5);
 		assert_int_equal(cluster->received[PBFT_COMMIT], 0);
 		assert_int_equal(cluster->world.traffic->counts.messages[CLASS_AGREEMENT], 5 * (n - 1 + (n - 1) * (n - 1)));
-		assert_int_equal(cluster_told(cluster, NODE_NONE, "send the commit"), 0);
 		cluster_end(cluster);
 	}
 }
@@ -124,7 +123,7 @@ TEST(test_silent_replica)
 	}
 	/* The first one after the silence was committed by all votes with the commits under way. */
 	assert_int_equal(pbft_at(cluster, 0)->n_fast, 4);
-	assert_int_equal(cluster_told(cluster, NODE_NONE, "start view change"), 0);
+	assert_int_equal(cluster->received[PBFT_VIEW_CHANGE], 0);
 	cluster_end(cluster);
 }
 

@@ -165,7 +165,7 @@ TEST(test_random_delays)
 		cluster_assert_safe(cluster);
 		assert_int_equal(cluster->nodes[0].n_executed, 50);
 		assert_true(cluster_same_logs(cluster, NODES_ALL));
-		assert_int_equal(cluster_told(cluster, NODE_NONE, "start view change"), 0);
+		assert_int_equal(cluster->received[PBFT_VIEW_CHANGE], 0);
 		assert_int_equal(cluster->received[PBFT_STATE], 0);
 		cluster_destroy(cluster);
 	}

@@ -34,7 +34,7 @@ TEST(test_no_view_change_without_need)
 	}
 	cluster_crash(cluster, seconds(60), 0);
 	cluster_run(cluster, seconds(120));
-	assert_int_equal(cluster_told(cluster, NODE_NONE, "start view change"), 0);
+	assert_int_equal(cluster->received[PBFT_VIEW_CHANGE], 0);
 	assert_int_equal(cluster->nodes[2].n_transactions, 300);
 	cluster_destroy(cluster);
 }

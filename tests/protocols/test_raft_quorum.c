@@ -221,7 +221,7 @@ TEST(transfer)
 		"n3 TimeoutNow received -> candidate", "n0 higher term -> follow",
 		"n1 candidate's log is up to date -> grant vote", "n3 leads 2");
 	assert_int_equal(raft(cluster, 3)->role, RAFT_LEADER);
-	assert_int_equal(cluster_told(cluster, NODE_NONE, "ask for pre-votes"), 0);
+	assert_int_equal(cluster->received[RAFT_PRE_VOTE], 0);
 	cluster_run(cluster, 3000 * MS);
 	assert_false(cluster_executed(cluster, 0, 2)); /* its client asks again, the next one */
 	for (uint32_t i = 0; i < 5; i++) {

@@ -13,7 +13,7 @@ TEST(compaction)
 		assert_in_range(raft(cluster, i)->base, 20, 23);
 		assert_int_equal(cluster->nodes[i].n_executed, 35);
 	}
-	assert_int_equal(cluster_told(cluster, NODE_NONE, "snapshot is ahead of the log"), 0);
+	assert_int_equal(cluster->received[RAFT_SNAPSHOT], 0);
 	cluster_end(cluster);
 }
 

@@ -18,12 +18,34 @@ STUDIES = Path(os.environ["SOURCE"], "examples", "studies")
 SMALL = {"validators": 4, "protocol": "pbft", "workload": "requests", "stop": {"items": 5}}
 
 
+class Notes(str):
+    """The texts of caught warnings on one line. The attribute `each` has the warnings themselves."""
+
+    def __new__(cls, caught):
+        notes = super().__new__(cls, " ".join(" ".join(str(one.message).split()) for one in caught))
+        notes.each = [one.message for one in caught]
+        return notes
+
+
 class Case(unittest.TestCase):
     def setUp(self):
         warnings.simplefilter("ignore", synod.Note)
         folder = tempfile.TemporaryDirectory(prefix="synod-test-")
         self.addCleanup(folder.cleanup)
         os.chdir(folder.name)
+
+    def assert_no_note(self, notes, besides=()):
+        """Most of the package's notes have no code, and a test that forbade some words would miss a reworded note.
+        `besides` has the codes or some words of the notes that are allowed."""
+        self.assertEqual([note for note in getattr(notes, "each", notes) if not any(
+            allowed == getattr(note, "code", "") or allowed in str(note) for allowed in besides)], [])
+
+    def assert_only_note(self, words, notes, is_noted, besides=()):
+        """The notes have these words if `is_noted`, and otherwise there are none."""
+        if is_noted:
+            self.assertIn(words, str(notes))
+        else:
+            self.assert_no_note(notes, besides)
 
 
 def readings(data, predictor=None, **keys):

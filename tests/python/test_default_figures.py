@@ -30,6 +30,10 @@ def crash(at_s, timeouts_s=(1.1, 1.6), **keys):
                                    "client_timeout": "100 ms"}, **keys}, sweep={"protocol": protocols})
 
 
+def logarithmic_axes(figure):
+    return "".join(re.findall(r"^set logscale (\w+)", figure._script, re.MULTILINE))
+
+
 def words(figure):
     """The texts that the figure shows, with the lines of each label joined."""
     return " ".join(" ".join(re.findall(r">([^<>]+)</(?:tspan|text)>", figure.svg)).split())
@@ -132,13 +136,14 @@ class Axes(Case):
         def sweep(*delays_ms):
             return synod.run(SMALL, sweep={"network.latency": [f"{delay} ms" for delay in delays_ms]})
 
-        said = "The x axis is logarithmic."
         geometric = sweep(2, 20, 200)
-        self.assertIn(said, words(geometric.plot("panels")))
-        self.assertNotIn(said, words(geometric.plot("panels", log="none")))
-        self.assertNotIn(said, words(geometric.plot("panels", xrange=(0, 300))))
-        self.assertNotIn(said, words(sweep(2, 100, 200).plot("panels")))
-        self.assertNotIn(said, words(sweep(2, 4, 8).plot("panels")))
+        panels = geometric.plot("panels")
+        self.assertIn("The x axis is logarithmic.", words(panels))
+        self.assertIn("x", logarithmic_axes(panels))
+        self.assertNotIn("x", logarithmic_axes(geometric.plot("panels", log="none")))
+        self.assertNotIn("x", logarithmic_axes(geometric.plot("panels", xrange=(0, 300))))
+        self.assertNotIn("x", logarithmic_axes(sweep(2, 100, 200).plot("panels")))
+        self.assertNotIn("x", logarithmic_axes(sweep(2, 4, 8).plot("panels")))
 
     def test_a_logarithmic_x_axis_does_not_change_the_data(self):
         result = synod.run({"validators": 4, "workload": "requests", "stop": {"items": 10}},
@@ -155,9 +160,9 @@ class Axes(Case):
                               "attacks": [{"kind": "targeted", "count": 2, "offset": 1}]},
                              sweep={"attacks.0.offset": offsets, "aggregator": ["median", "mean"]}).plot("panels")
 
-        said = "The y axis is logarithmic."
-        self.assertNotIn(said, words(figure(0, 30, 60, 90)))
-        self.assertIn(said, words(figure(1, 10, 100)))  # a straight line again, on two logarithmic axes
+        self.assertNotIn("y", logarithmic_axes(figure(0, 30, 60, 90)))
+        # This is a straight line again, on two logarithmic axes.
+        self.assertIn("The y axis is logarithmic.", words(figure(1, 10, 100)))
 
     def test_the_nodes_of_a_fault_do_not_read_as_a_count(self):
         result = synod.run({**SMALL, "faults": [{"kind": "crash", "nodes": [1], "from": "0 s"}]},

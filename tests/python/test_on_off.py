@@ -46,7 +46,7 @@ class OnOff(Case):
         for study, n_items in (PARCELS, 24), (TRAINING, 6):
             for off in n_items - 1, n_items:
                 result = synod.run(study, attacks=[{"kind": "random", "count": 2, "off_for": off}])
-                self.assertEqual("Lower `off_for`" in str(result.notes), off == n_items)
+                self.assert_only_note("Lower `off_for`", result.notes, off == n_items)
 
     def test_other_attacks_refuse_the_keys(self):
         for kind in "sybil", "poisoning", "label-flip", "backdoor":

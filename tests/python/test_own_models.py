@@ -120,7 +120,7 @@ class Models(Case):
             with warnings.catch_warnings(record=True) as notes:
                 warnings.simplefilter("always", synod.Note)
                 synod.run(scenario, jobs=1, **keys)
-            self.assertEqual(any("anomaly score" in str(note.message) for note in notes), is_reversed)
+            self.assert_only_note("anomaly score", [note.message for note in notes], is_reversed)
 
     def test_a_claim_keeps_its_words_and_takes_a_dict(self):
         claim = {"says": "try --jobs 2", "that": "unsafe = 0", "where": {"validators": 7}}

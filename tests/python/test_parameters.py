@@ -450,7 +450,8 @@ class Gaps(Case):
                 (synod.rule(scaled, synod_gaps=True), means, None)]:
             result, notes = notes_of(self.SCENARIO, aggregator=rule)
             numpy.testing.assert_allclose(result["readings"].decision, expected, 1e-6)
-            self.assertEqual("cannot handle missing values" in notes, advice is not None)
+            self.assert_only_note("cannot handle missing values", notes, advice is not None,
+                                  besides=["different scale", "gets the vectors sorted"])
             self.assertIn(advice or "", notes)
 
 

@@ -168,7 +168,9 @@ class Content(Case):
             self.assertEqual(rows["trouble"], "crash (validators 1 and 3, from 3 s, until 7 s)")
 
     def test_rules_add_the_keys_that_meet_something_else(self):
-        plain = " ".join(setup_of().values())
+        self.assertEqual(setup_of(), {
+            "system": "4 validators; pbft; constant delay of 10 ms; messages cost no CPU time",
+            "workload": "requests (1 client, waiting for each reply, no payload); 3 items"})
         for words, scenario in [
                 ("no TCP", {"network": {"loss": 0.02}}),
                 ("retransmissions", {"network": {"loss": 0.02}}),
@@ -179,9 +181,8 @@ class Content(Case):
                 ("1000 items", {"stop": {}}),
                 ("blob store", {"protocol": "central", "workload": {"kind": "fltrain", "rounds": 1}})]:
             self.assertIn(words, " ".join(setup_of(**scenario).values()))
-            self.assertNotIn(words, plain)
         self.assertIn("no CPU time", setup_of()["system"])
-        self.assertNotIn("no CPU time", setup_of(node={"receive": "1 us"})["system"])
+        self.assertTrue(setup_of(node={"receive": "1 us"})["system"].endswith("ms; 1 us of CPU time to receive"))
 
     def test_a_training_has_the_rounds_that_stop_leaves_it(self):
         training = {"validators": 3, "protocol": "central", "stop": {"items": 7},

@@ -188,7 +188,7 @@ class Rules(Case):
                 (lambda x, context: x[0], {"faults": crash}, False), \
                 (lambda x: x[0], {"workload.quorum": "n", "attacks": [{"kind": "random", "nodes": [0]}]}, False):
             result = synod.run(self.READINGS, keys, aggregator=synod.rule(rule, order="sender"))
-            self.assertEqual("context.reports.sender" in str(result.notes), is_noted)
+            self.assert_only_note("context.reports.sender", result.notes, is_noted, besides=["default-suspected"])
 
     def test_namesakes_are_named_by_their_values(self):
         rules = [Trim(1), Trim(0), *(lambda x, k=k: x[k] for k in (2, 1))]
@@ -199,7 +199,7 @@ class Rules(Case):
         log = {"sizes": []}
         self.assertIn("your own `log` stays", said(
             synod.run, self.READINGS, aggregator=lambda x, context: log["sizes"].append(len(x)) or x[0])[1])
-        self.assertNotIn("stays", said(synod.run, self.READINGS, aggregator=lambda x: x[len(log["sizes"])])[1])
+        self.assert_no_note(said(synod.run, self.READINGS, aggregator=lambda x: x[len(log["sizes"])])[1])
 
     def test_logarithms_of_probabilities_get_a_note(self):
         table = pandas.DataFrame({"a": [.2, .7], "b": [.4, .9], "truth": ["cat", "dog"]})
@@ -215,7 +215,7 @@ class Rules(Case):
             return " ".join(said(synod.call, "check", "s.yaml", allow_external=True))
 
         self.assertIn("`binary: on` is much faster", notes())
-        self.assertNotIn("is much faster", notes(binary=True))
+        self.assertNotIn("binary: on`", notes(binary=True))
 
     def test_validators_get_a_list_of_predictors_in_turn(self):
         from sklearn.dummy import DummyClassifier, DummyRegressor

@@ -1,3 +1,4 @@
+#include "prose.h"
 #include "fixture.h"
 
 #include "results/repairs.h"
@@ -506,7 +507,7 @@ TEST_WITH(an_unfinished_result_is_told_as_such, folder_setup, folder_teardown)
 	struct results_error error = {{0}};
 	const char *path = in_folder(state, "x.h5");
 	assert_null(results_open(path, &error));
-	assert_null(strstr(error.text, "journal"));
+	assert_prose(strdup(strstr(error.text, "x.h5")), "x.h5: No such file or directory");
 	struct journal *journal = must_open(path, false);
 	must_append(journal, 0);
 	journal_close(journal);

@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """A test that forbids a phrase in some output would pass for ever once the phrase is reworded. Its file must therefore
 also have the phrase in another string, usually one that expects it in the opposite case. A test of a declared note
-uses the note's code instead (`expect_not_noted` and `has_note` in C, and `Study.notes` in Python).
+uses the note's code instead (`expect_not_noted` and `has_note` in C, and `Study.notes` in Python), and a test of
+another sentence compares all sentences (testing/prose.h). The reason that a protocol logs has no other name than its
+phrase, so a test may forbid it as long as a source in protocols/ has it.
 
 This check knows only the usual ways to forbid a literal, and only phrases of several plain words.
 
@@ -27,6 +29,7 @@ FORBIDDING = {
     ".py": [rf"assertNot(?:In|Regex)\(r?{LITERAL}",
             rf"assert (?:[^\n]* and )?{LITERAL} not in "],
 }
+UNTOLD = r'assert_int_equal\(cluster_told\([^"]*"([^"]* [^"]*)"\), 0\)'
 COMMENT = {".c": r"/\*.*?\*/", ".py": r'""".*?"""|#[^\n]*'}
 
 
@@ -58,6 +61,10 @@ def main(root):
     faults = [f"{path.relative_to(root)} forbids '{phrase}': use a code, or also expect the phrase in the opposite case"
               for path in paths if path.name != pathlib.Path(__file__).name
               for phrase in unpaired(path.read_text(encoding="utf-8"), path.suffix)]
+    protocols = "".join(path.read_text(encoding="utf-8") for path in (root / "protocols").rglob("*.[ch]"))
+    faults += [f"{path.relative_to(root)} forbids the reason '{reason}', which no protocol logs"
+               for path in (root / "tests/protocols").glob("*.c")
+               for reason in re.findall(UNTOLD, path.read_text(encoding="utf-8")) if reason not in protocols]
     sys.exit("\n".join(faults) or None)
 
 

@@ -1,5 +1,6 @@
 /* The figures of a made-up sweep: what numbers they show, and that the same numbers give the same
  * bytes. */
+#include "prose.h"
 #include "sweep_file.h"
 
 #include "figures/gnuplot/gnuplot_script.h"
@@ -379,7 +380,8 @@ TEST_WITH(test_own_words, folder_setup, folder_teardown)
 	sweep_write(path, &(struct sweep){0});
 	struct figures_request request = *FIGURES(path, figures, .kind = "cost", .title = "What it costs", .note = "none");
 	expect_figures(&request, 0);
-	expect_text(file_text(figures, "cost.gp"), "set label 'What it costs'", NOT "are means over");
+	expect_text(file_text(figures, "cost.gp"), "set label 'What it costs'");
+	assert_prose(note_of(figures, "cost.gp"), "");
 	request.title = "none";
 	request.note = NULL;
 	expect_figures(&request, 0);
@@ -446,7 +448,7 @@ TEST_WITH(test_fixed_numbers, folder_setup, folder_teardown)
 		expect_figures(FIGURES(path, figures, .kind = "line", .by = "protocol", .x = "validators", .kpi = kpis[i]), 0);
 	}
 	expect_text(caption_of(figures, "line-messages-by-protocol.gp"), "Some curves coincide: raft ≈ pbft.");
-	expect_text(caption_of(figures, "line-latency_mean_s-by-protocol.gp"), NOT "coincide");
+	assert_prose(note_of(figures, "line-latency_mean_s-by-protocol.gp"), "Curves are from one replication.");
 	/* Long numbers would cover the label of the axis. */
 	expect_figures(FIGURES(path, figures, .kind = "cost", .kpi = "messages"), 0);
 	expect_text(file_text(figures, "cost-messages.gp"), "('0' 0, ", "'20k' 20000", NOT "autofreq");
@@ -701,7 +703,8 @@ TEST_WITH(test_curves_that_hide_each_other, folder_setup, folder_teardown)
 	expect_figures(FIGURES(path, figures, .kind = "line", .logarithmic = FIGURE_Y), 0);
 	expect_text(caption_of(figures, "line.gp"), "Some curves coincide: raft ≈ pbft.");
 	expect_figures(FIGURES(path, figures, .kind = "line", .y_range = {2, 2.5}), 0);
-	expect_text(caption_of(figures, "line.gp"), NOT "coincide");
+	assert_prose(note_of(figures, "line.gp"),
+		"Curves are from one replication. Markers or lines are enlarged where others would hide them.");
 }
 
 TEST_WITH(test_a_column_fits_a_page, folder_setup, folder_teardown)

@@ -1,4 +1,5 @@
 /* Figures of how things grow and when they come: scaling, pareto, survival; what is in their data and captions. */
+#include "prose.h"
 #include "sweep_file.h"
 
 #include <math.h>
@@ -123,13 +124,16 @@ TEST_WITH(test_the_knee, folder_setup, folder_teardown)
 	const double unknown[] = {100, 100, .010, 200, 199, .011, 400, 390, (double)NAN};
 	write_runs(in_folder(state, "unknown.h5"), "workload.arrivals.rate", kpis, 2, unknown, 3);
 	expect_figures(FIGURES(in_folder(state, "unknown.h5"), lines, .kind = "pareto"), 0);
-	expect_text(caption_of(lines, "pareto.gp"), "left out where no measured item had an answer (arrival rate 400)",
-		NOT "Rings");
+	assert_prose(note_of(lines, "pareto.gp"),
+		"Curves are from one replication. Each curve varies the arrival rate. For latency: Runs are left out "
+		"where no measured item had an answer (arrival rate #).");
 	/* Flat curves end before their knee. */
 	const double flat[] = {100, 100, .010, 200, 199, .011, 400, 399, .010};
 	write_runs(path, "workload.arrivals.rate", kpis, 2, flat, 3);
 	expect_figures(FIGURES(path, lines, .kind = "pareto"), 0);
-	expect_text(caption_of(lines, "pareto.gp"), "never saturate have no ring", NOT "Rings");
+	assert_prose(note_of(lines, "pareto.gp"),
+		"Curves are from one replication. Each curve varies the arrival rate. Curves that never saturate have no "
+		"ring.");
 	/* An overload without a latency is not served. */
 	const double overload[] = {1000, 1000, .010, 12000, 11400, .011, 40000, 390, (double)NAN};
 	write_runs(path, "workload.arrivals.rate", kpis, 2, overload, 3);
@@ -142,7 +146,9 @@ TEST_WITH(test_the_knee, folder_setup, folder_teardown)
 	const double brief[] = {100, 96, .6, .5, 500, 200, 180, .6, .5, 1000, 400, 361, .6, .5, 2000};
 	write_runs(path, "workload.arrivals.rate", flight, 4, brief, 3);
 	expect_figures(FIGURES(path, lines, .kind = "pareto"), 0);
-	expect_text(caption_of(lines, "pareto.gp"), "set `warmup`", NOT "Rings");
+	assert_prose(note_of(lines, "pareto.gp"),
+		"Curves are from one replication. Each curve varies the arrival rate. Curves have no ring if items in "
+		"flight at the end lower their throughput by over # %: set `warmup`.");
 }
 
 /* Two protocols that answer alike but for the highest load, and a third one that equals the first. */
@@ -281,7 +287,9 @@ TEST_WITH(test_the_step, folder_setup, folder_teardown)
 	write_runs(path, "attacks.0.fraction", kpis, 3, rows, 6);
 	expect_figures(FIGURES(path, figures, .kind = "severity"), 0);
 	expect_text(file_text(figures, "severity.gp"), "from first 3, graph 0 to first 3, graph 1");
-	expect_text(caption_of(figures, "severity.gp"), "f = 3", NOT "crash");
+	assert_prose(note_of(figures, "severity.gp"),
+		"Curves are from one replication. Dotted lines mark f, the number of faulty validators that a protocol is "
+		"set to tolerate. Shares of attackers are rounded to whole validators.");
 	/* Below the decisions stand the runs that broke a promise. */
 	unsafe_from = 2;
 	write_runs(in_folder(state, "unsafe.h5"), "attacks.0.fraction", kpis, 3, rows, 6);

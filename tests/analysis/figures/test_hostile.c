@@ -35,7 +35,7 @@ TEST_WITH(test_missing_tables, folder_setup, folder_teardown)
 	struct figures_request request = *FIGURES(path, figures, .log = log);
 	expect_figures(&request, 0);
 	fflush(log);
-	assert_null(strstr(said, "skipped"));
+	assert_null(strchr(said, ' ')); /* only the paths of the figures */
 	request.say_skipped = true;
 	expect_figures(&request, 0);
 	fclose(log);

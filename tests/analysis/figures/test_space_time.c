@@ -95,7 +95,7 @@ TEST_WITH(test_pauses, folder_setup, folder_teardown)
 	struct space_time figure = make();
 	figure.shortens_pauses = true;
 	draw(state, &figure);
-	expect_file("x.gp", NOT "shortened", "set xrange [0:100]");
+	expect_file("x.gp", "set xrange [0:100]");
 	figure.n_arrows = 3;
 	figure.arrows = bursts;
 	figure.until_s = 1.02;

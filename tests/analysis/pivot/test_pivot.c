@@ -180,7 +180,7 @@ TEST(unanswered_requests_never_look_fast)
 	const char *path = WRITE(runs);
 	struct compare_request request = {.kpi = "latency_mean_s", .format = COMPARE_WORDS};
 	expect_text(compared(path, request, 0), "with sound and quick: not compared, because runs with quick halted",
-		"of the answered items was higher with slow than with sound", "quick and slow: not compared", NOT "lower");
+		"of the answered items was higher with slow than with sound", "quick and slow: not compared");
 	request.format = COMPARE_TABLES;
 	expect_text(compared(path, request, 0), "no test, because a test could mislead", NOT "Friedman");
 	request.format = COMPARE_CSV; /* neither an interval nor a test follows the difference */

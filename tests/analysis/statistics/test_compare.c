@@ -1,3 +1,4 @@
+#include "prose.h"
 #include "sweep_file.h"
 
 #include <math.h>
@@ -50,7 +51,7 @@ TEST_WITH(test_undefined, folder_setup, folder_teardown)
 	sweep_write(path, &(struct sweep){.undefined = true});
 	/* An undefined value is not equal to another. */
 	expect(path, 0, BY("latency_mean_s", "protocol"), "pairs undefined",
-		"no replication in which latency_mean_s is defined in both groups.", NOT "identical groups");
+		"no replication in which latency_mean_s is defined in both groups.");
 }
 
 /* A result of two swept keys and two KPIs; a row is (a, b, replication, mae, corruption_rate). */
@@ -223,7 +224,11 @@ TEST_WITH(test_watched_since_the_fault, folder_setup, folder_teardown)
 	expect(path, 0, BY("recovery_s", "a", .instead = INSTEAD_SURVIVAL), "log-rank test  chi^2(1) = 0, p = 1.0000");
 	/* The other three pairs alone are equal. Another KPI says how many pairs it leaves out. */
 	expect(path, 0, BY("recovery_s", "a", .format = COMPARE_WORDS),
-		"with x and y: not compared, because in 3 of 12 runs the event never happened.", NOT "equal");
+		"with x and y: not compared, because in 3 of 12 runs the event never happened.");
+	assert_prose(compared(path, BY("recovery_s", "a", .format = COMPARE_WORDS), 0),
+		"time until service is back with x and y: not compared, because in # of # runs the event never happened. "
+		"These runs have no value, and the others alone could mislead. To include all runs, use --survival. # of "
+		"# runs are left out, because the event never happened (x: # of #).");
 	expect(path, 0, BY("recovery_s", "a"), "Groups with missing values are not tested", NOT "0.25");
 	const double later[2][6] = {{1, 2, 3, 4, 5, NAN}, {2, 4, 6, 8, 10, 12}};
 	write_digests(path, (const char *const[]){"abcdef", "ghijkl"}, later);
@@ -290,7 +295,11 @@ TEST_WITH(test_equal_replications, folder_setup, folder_teardown)
 	write_digests(path, (const char *const[]){"kkkkkk", "mmmmmm"}, values);
 	expect(path, 0, BY("mae", "a"), "  x         1           3           -           -\n",
 		"y - x     1           2           -           -         -",
-		"All replications are identical and count as one (n = 1).", NOT "paired t-test");
+		"All replications are identical and count as one (n = 1).");
+	assert_prose(compared(path, BY("mae", "a"), 0),
+		"mae (kg) by a; pairs are runs with the same replication number, which share their random numbers # "
+		"comparison has no test, because the runs within each group are all equal. All replications are identical "
+		"and count as one (n = #).");
 	expect(path, 0, BY("mae", "a", .format = COMPARE_WORDS),
 		"mean absolute error was higher with y than with x, by 2 kg (all replications are identical: n = 1, no test).");
 	expect(path, 0, BY("recovery_s", "a", .instead = INSTEAD_SURVIVAL), "  x            1       0 ",
@@ -316,8 +325,11 @@ TEST_WITH(test_equal_replications, folder_setup, folder_teardown)
 		"At 1 of 2 points, all replications are identical and count as one (n = 1).");
 	assert_int_equal(remove(path), 0);
 	write_digests(path, (const char *const[]){"kkkkkl", "abcdef"}, values);
-	expect(path, 0, BY("mae", "a"), "  x         6           3           -           -\n",
-		NOT "replications are identical");
+	expect(path, 0, BY("mae", "a"), "  x         6           3           -           -\n");
+	assert_prose(compared(path, BY("mae", "a"), 0),
+		"mae (kg) by a; pairs are runs with the same replication number, which share their random numbers # "
+		"comparison has no test, because the runs within each group are all equal. The value is equal in all "
+		"replications, so it is treated as one observation and has no confidence interval.");
 }
 
 /* Sentences say what the test behind them has found. */

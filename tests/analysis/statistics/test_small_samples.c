@@ -1,4 +1,5 @@
 /* Draws tables with three to five measurements per group, and counts how often `stats --words` calls groups different. */
+#include "prose.h"
 #include "sweep_file.h"
 
 #include <gsl/gsl_randist.h>
@@ -145,27 +146,30 @@ TEST(equal_groups_are_rarely_different)
 	assert_true(n_most <= FALSE_FINDINGS_MAX);
 }
 
-static void expect_of(
-	const char *const *cells, size_t n_rows, enum compare_format format, const char *wanted, const char *also)
+static char *text_of(const char *const *cells, size_t n_rows, enum compare_format format)
 {
 	static const char *const columns[] = {"system", "x"};
 	const struct sheet sheet = {n_rows, 2, columns, cells};
 	const struct compare_request request = {.sheet = &sheet, .kpi = "x", .by = {"system"}, .n_by = 1, .format = format};
-	expect_text(compared(NULL, request, 0), wanted, also);
+	return compared(NULL, request, 0);
 }
 
 /* Three values against three have 20 orders, so neither a rank test nor Fisher's test can go below p = 0.1. */
 TEST(no_test_is_chosen_or_recommended_that_cannot_become_significant)
 {
 	static const char *const tied[] = {"a", "7", "a", "7", "a", "8", "b", "31", "b", "33", "b", "36"};
-	expect_of(tied, 6, COMPARE_WORDS, "x was higher with b than with a, by 26", NOT "Mann");
-	expect_of(tied, 6, COMPARE_TABLES, "Welch", NOT "Use the rank test");
+	expect_text(text_of(tied, 6, COMPARE_WORDS), "x was higher with b than with a, by 26", NOT "Mann");
+	assert_prose(text_of(tied, 6, COMPARE_TABLES),
+		"x by system; rows are independent of each other Confidence intervals: Student's t. Welch: p-value of "
+		"Welch's t-test; Holm: the same, adjusted for # comparison. rank p: p-value of the Mann-Whitney test; "
+		"rank Holm: the same, adjusted. g: Hedges' g, difference / standard deviation. --full prints more.");
 	static const char *const events[] = {"a", "0", "a", "0", "a", "0", "b", "1", "b", "1", "b", "1"};
-	expect_of(events, 6, COMPARE_WORDS, "6 values are too few for a test", NOT "not significantly");
+	assert_prose(text_of(events, 6, COMPARE_WORDS),
+		"x with a and b: # values are too few for a test (second minus first: mean difference #, # % CI # to #).");
 	static const char *const more[] = {"a", "1", "a", "2", "a", "3", "a", "4", "a", "5", "a", "90", "b", "2", "b", "3",
 		"b", "4", "b", "5", "b", "6", "b", "99"};
-	expect_of(more, 12, COMPARE_WORDS, "Mann", "not significantly");
-	expect_of(more, 12, COMPARE_TABLES, "Welch", "Use the rank test");
+	expect_text(text_of(more, 12, COMPARE_WORDS), "Mann", "not significantly");
+	expect_text(text_of(more, 12, COMPARE_TABLES), "Welch", "Use the rank test");
 }
 
 /* The differences have no spread, and Welch's test cannot tell such widely spread groups apart. */
@@ -177,5 +181,8 @@ TEST(equal_differences_are_named_as_the_obstacle_to_a_test)
 	const struct sheet sheet = {8, 3, columns, cells};
 	const struct compare_request request = {
 		.sheet = &sheet, .kpi = "x", .by = {"system"}, .n_by = 1, .pair = "run", .format = COMPARE_WORDS};
-	expect_text(compared(NULL, request, 0), "all 4 pairs have the same difference", NOT "too few for a test");
+	expect_text(compared(NULL, request, 0), "all 4 pairs have the same difference");
+	assert_prose(compared(NULL, request, 0),
+		"x with a and b: all # pairs have the same difference, so the t-test does not apply. They are too few for "
+		"a rank test, which needs at least # (second minus first: mean difference #).");
 }

@@ -1,5 +1,6 @@
 /* What `verify` says first if numbers differ. A changed table stands for a correction: an outlier moves the mean of the
  * readings, but not their median. */
+#include "printed_notes.h"
 #include "program.h"
 
 static void write_readings(const char *outlier)
@@ -70,12 +71,19 @@ TEST(claims_may_stand)
 
 TEST(a_part_has_no_claims_to_compare)
 {
+	const char *const without_claims =
+		"t.csv has changed. # of # common runs differ. Each row shows the one point of the sweep at which the "
+		"KPI's relative change is largest: First difference in the table `runs`: run #, mae: # -> # First "
+		"difference in the table `decisions`: run #, row #, item #, disputed: # -> # r.h5: not reproduced, since "
+		"a number differs Restore t.csv, and verify r.h5 again.";
 	run_and_change("--shard 0/2", "62");
 	expect("$SYNOD verify r.h5 -q >said", 1, NULL);
-	expect("! grep claim said && cat said", 0, "\n3 of 3 common runs differ.\n");
+	expect("cat said", 0, "\n3 of 3 common runs differ.\n");
+	expect_words("cat said", without_claims);
 	run_and_change("", "62");
 	expect("$SYNOD verify r.h5 -q --sample 2 >said", 1, NULL);
-	expect("! grep claim said && cat said", 0, "\n2 of 2 common runs differ.\n");
+	expect("cat said", 0, "\n2 of 2 common runs differ.\n");
+	expect_words("cat said", without_claims);
 }
 
 TEST(last_digits_need_a_tolerance)
@@ -148,7 +156,7 @@ TEST(stats_does_not_call_a_missing_comparison_identical)
 	expect(
 		"$SYNOD run errors.yaml -q -o both.h5 && $SYNOD run errors.yaml -q --set protocol=pbft --set aggregator=mean -o one.h5",
 		0, NULL);
-	expect("$SYNOD stats both.h5 one.h5 --kpi mae >said && ! grep 'identical to' said", 0, NULL);
+	expect("$SYNOD stats both.h5 one.h5 --kpi mae | grep -c '^ *both.h5 '", 0, "2\n"); /* a table for each protocol */
 	expect(
 		"$SYNOD run errors.yaml -q --set 'sweep.aggregator=[mean, median]' -o four.h5 && $SYNOD stats four.h5 --kpi mae --by aggregator",
 		0, "raft: identical to ");

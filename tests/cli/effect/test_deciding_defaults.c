@@ -222,15 +222,14 @@ TEST(effect_tries_the_strength_of_an_attack)
 	expect("$SYNOD effect s.yaml --defaults -q", 0, "`attacks.0.scale`");
 }
 
-/* Runs s.yaml with both sets of options, and expects the words only with the first. */
-static void only_first_says(const char *first, const char *second, const char *words)
+/* Runs s.yaml with both sets of options, and expects the words with the first, and the prose with the second. */
+static void only_first_says(const char *first, const char *second, const char *words, const char *prose)
 {
 	char command[600];
 	snprintf(command, sizeof(command), "COLUMNS=999 $SYNOD run s.yaml -q %s 2>&1", first);
 	expect(command, 0, words);
-	snprintf(command, sizeof(command), "COLUMNS=999 $SYNOD run s.yaml -q %s >said 2>&1 && ! grep -F '%s' said", second,
-		words);
-	expect(command, 0, NULL);
+	snprintf(command, sizeof(command), "$SYNOD run s.yaml -q %s", second);
+	expect_prose(command, prose);
 }
 
 static void only_first_has(const char *first, const char *second, const char *code)
@@ -336,8 +335,8 @@ TEST(the_setup_states_the_default_that_prevents_an_attack)
 {
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: jobs\nstop: {items: 40}\nattacks: [{kind: self-rate, count: 3}]\n");
-	only_first_says("", "--set attacks.0.kind=lazy", "rate others");
-	only_first_says("--set attacks.0.kind=re-rate", "", "rate once");
+	only_first_says("", "--set attacks.0.kind=lazy", "rate others", "one run [default-wait]");
+	only_first_says("--set attacks.0.kind=re-rate", "", "rate once", "one run [default-wait]");
 }
 
 TEST(check_prints_the_default_strength_of_an_attack)
@@ -363,7 +362,11 @@ TEST(a_busy_processor_is_explained)
 {
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: {kind: requests, clients: 2000}\nnode: {receive: 200 us}\nstop: {time: 2 s}\n");
-	only_first_says("--set 'faults=[{kind: slow-node, nodes: [3], factor: 900}]'", "", "form a quorum without it");
+	expect("COLUMNS=999 $SYNOD run s.yaml -q --set 'faults=[{kind: slow-node, nodes: [3], factor: 900}]'", 0,
+		"form a quorum without it");
+	expect_words("$SYNOD run s.yaml -q",
+		"one run note: the CPUs limit the throughput: the one at validator # is # % busy. This limit depends on "
+		"the CPU times under `node`, and on any slowed validators");
 }
 
 TEST(merged_shards_have_the_notes_of_the_whole_sweep)
@@ -498,5 +501,7 @@ TEST(a_key_with_a_shown_effect_is_not_doubtful)
 		"validators: 4\nprotocol: raft\nworkload: {kind: requests, arrivals: 20 /s}\n"
 		"network: {latency: {kind: exponential, mean: 10 ms}, loss: 0.1}\nstop: {items: 40}\nreplications: 8\n");
 	expect("COLUMNS=999 $SYNOD effect lossy.yaml --defaults >said && grep -o '^`[^`]*`' said >shown", 0, NULL);
-	expect("grep 'might show' said | grep -F -f shown", 1, NULL);
+	expect_words("grep -v '^[` ]' said | grep -F -f shown || true",
+		"The study is repeated with up to two other values of `protocol.retransmit`, `protocol.heartbeat` and "
+		"`workload.client_timeout`.");
 }

@@ -1,4 +1,5 @@
 /* `synod effect --assumptions` repeats a study under other machines, networks, load and attackers. */
+#include "printed_notes.h"
 #include "program.h"
 
 #define EFFECT "$SYNOD effect s.yaml --assumptions -q "
@@ -17,13 +18,6 @@ static void write_study(const char *frame, const char *more)
 	char text[2000];
 	snprintf(text, sizeof(text), "%s%s", frame, more);
 	write_file("s.yaml", text);
-}
-
-static void expect_unsaid(const char *words)
-{
-	char command[300];
-	snprintf(command, sizeof(command), "grep -F -e '%s' said", words);
-	expect(command, 1, NULL);
 }
 
 TEST(a_failed_claim_comes_with_the_overrides_that_repeat_it)
@@ -205,7 +199,9 @@ TEST(adaptive_drops_pauses_and_names_the_limits_that_it_keeps)
 	expect_replaced(WEAK "sweep: {attacks.0.off_for: [18, 19]}", "--set 'attacks=[" ADAPTIVE "]' --set 'sweep={}'");
 	write_study(weighing, WEAK "claims: [{says: Safe., that: unsafe = 0}]\n");
 	expect(EFFECT ">said; grep '^No conclusion fails' said", 0, "`adaptive`");
-	expect_unsaid("stronger");
+	expect_words("tail -n +2 said",
+		"Not tested: an attack of size zero, since this variation only checks for false alarms, and the study "
+		"does not measure detection.");
 	expect(EFFECT "--set attacks.0.until=1s --set 'sweep={attacks.0.within: [1, 2]}'", 0,
 		"Not tested: a stronger attacker, since the scenario restricts its attackers with `until` and `within`, and `adaptive` obeys these limits too.\n");
 	expect(EFFECT "--set 'attacks=[{kind: alie, count: 2}]' "
@@ -239,9 +235,9 @@ TEST(adaptive_tests_no_harm_and_names_its_reach)
 	expect("cat said", 0,
 		"Not tested: claims 2 and 3 with the attack `adaptive`, since a claim about the harm or size of one attack does not apply to another attack.\n"
 		"Not tested: claim 4 with the attack `adaptive`, since no attack takes effect at a point that the claim selects.");
-	expect_unsaid("ed: Harm."); /* "contradicted" or "not supported" */
-	expect_unsaid("ed: More.");
-	expect("cat said", 0, "\nClaim 2: Harm.\n");
+	expect("grep -e Harm. -e More. said | xargs", 0, "Claim 2: Harm. Claim 3: More.\n");
+	expect("grep -c -e Harm. -e More. said", 0, "2\n");
+	/* neither has a finding */ /* "contradicted" or "not supported" */
 }
 
 /* `adaptive` sends only values that the scorer accepts. */

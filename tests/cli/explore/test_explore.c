@@ -1,4 +1,5 @@
 /* synod explore: what its schedules contain, how it judges progress, and the faults that its findings use. */
+#include "printed_notes.h"
 #include "program.h"
 
 /* Validator 0 decides when `needed` others have answered. With `again: off`, it only pings after a loss. */
@@ -61,7 +62,9 @@ TEST(undecided_runs_are_named)
 		   "--set protocol.tick=1ms --set liveness_bound=10h >out.txt",
 		1, NULL);
 	expect("cat out.txt", 0, "undecided: the protocol may have stopped");
-	expect("grep -c 'Nothing was found\\|broke' out.txt", 1, "0\n");
+	expect_words("sed '1,/^Each schedule/d' out.txt",
+		"The limit of events left # runs (#, #) undecided: the protocol may have stopped. The same command with "
+		"`--show #` prints the first schedule; run it with a higher `stop.events`.");
 }
 
 /* Validator 1 proposes again in instance 30, after many harmless reasons. */
@@ -250,7 +253,7 @@ TEST(a_seed_that_the_search_ignores_gets_a_note)
 {
 	write_pbft("");
 	expect("$SYNOD explore p.yaml --runs 1 --set seed=2 2>&1", 0, "`seed` does not change the search; use --seed");
-	expect("$SYNOD explore p.yaml --runs 1 --set seed=2 --seed 2 2>&1 | grep 'use --seed'", 1, NULL);
+	expect_prose("$SYNOD explore p.yaml --runs 1 --set seed=2 --seed 2 -q >searched", "");
 }
 
 TEST(groups_hold_for_one_view)

@@ -11,9 +11,9 @@ TEST(a_violation_is_shown_again)
 	expect("$SYNOD explore own/s.yaml --runs 200 -q -o found", 1, "agreement broke in");
 	expect(
 		"grep '^# mine.lua, 3 validators' found/agreement.yaml && test $(grep -c '^#' found/agreement.yaml) -le 39 && "
-		"grep ' lost  *[a-z]* to v' found/agreement.yaml && ! grep 'rule . begins' found/agreement.yaml",
+		"grep ' lost  *[a-z]* to v' found/agreement.yaml && ! grep '^# .*  fault  ' found/agreement.yaml",
 		0, NULL);
-	expect("$SYNOD trace found/agreement.yaml | grep 'rule . begins'", 0, NULL);
+	expect("$SYNOD trace found/agreement.yaml | grep '  fault  .*rule . begins'", 0, NULL);
 	expect("rm -r own && cd found && $SYNOD run agreement.yaml", 0, "unsafe");
 }
 

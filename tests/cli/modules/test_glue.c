@@ -1,4 +1,5 @@
 /* synod/glue.h, and the search of modules that abort or do not repeat. */
+#include "printed_notes.h"
 #include "program.h"
 
 #include "base/poison.h"
@@ -92,9 +93,8 @@ TEST(runs_that_differ_are_not_searched)
 
 TEST(a_finding_that_does_not_repeat_says_so)
 {
-	expect(EXPLORE "--set protocol.flaw=rare -o rare >said; grep -c 'shows it again' said; cat said", 0,
-		"This run is not reproducible");
-	expect("grep -c 'shows it again' said", 1, "0\n");
+	expect(EXPLORE "--set protocol.flaw=rare -o rare >said; cat said", 0, "This run is not reproducible");
+	expect("tail -n 1 said", 0, " rare/execution.yaml: its schedule\n");
 	expect("ls rare/execution.yaml", 0, NULL);
 }
 
@@ -102,7 +102,8 @@ TEST(a_step_reaches_the_hook)
 {
 	expect(TRACE STEPPED FAULTS(TRANSFER) "| grep 'v0 .*the hook takes a step'", 0, " 20.000000 ");
 	expect(TRACE STEPPED FAULTS(TRANSFER) "| grep 'v0 .*led by v1'", 0, " 20.000000 ");
-	expect(TRACE STEPPED FAULTS(TRANSFER) "| grep -c 'transfer now'", 1, "0\n");
+	expect(TRACE STEPPED FAULTS(TRANSFER) "| grep '^ *20[.]0* .* \\(reason\\|fault\\) ' >said", 0, NULL);
+	expect_words("tr -s ' ' <said", "# v0 # fault step: transfer # v0 # reason the hook takes a step");
 	expect(TRACE STEPPED FAULTS("{kind: step, action: transfer, node: [2], at: 20 ms}"), 0, "can't transfer now");
 }
 

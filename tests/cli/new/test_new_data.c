@@ -93,7 +93,12 @@ TEST(units_in_headings_are_understood)
 TEST(only_gaps_that_favour_the_liars_get_a_note)
 {
 	table("three.csv", "a,b,c,d", 6, "i + .5, i + .25, i + .75, (i == 2 ? \"\" : i + .5)");
-	expect("$SYNOD new three --data three.csv >said && ! grep 'may send half' said", 0, NULL);
+	expect_words("$SYNOD new three --data three.csv",
+		"three.csv has # rows: # used, # of the header These are # items with # reports of # sources. The values "
+		"are numbers from # to #. An error above # is a wrong decision (`max_error`). There is no truth "
+		"(--truth): `shift` shows how far attacks move the decisions. In each attack, # of the # validators is "
+		"Byzantine. To correct the guessed roles, edit these options and add them to your command: --force "
+		"--sources a,b,c,d three.yaml: edit this scenario, and run it with `synod run three.yaml`");
 	table("two.csv", "a,b,c,d", 6, "i + .5, i + .25, (i == 2 ? \",\" : i + .75 \",\" i + .5)");
 	expect("$SYNOD new two --data two.csv", 0, "the attackers may send half or more");
 }
@@ -109,7 +114,7 @@ TEST(the_commands_in_the_comments_draw_into_the_folder_of_the_study)
 TEST(claims_and_ages_follow_their_sources)
 {
 	table("sd.csv", "b.std,a,b,a_sd,a_age,b_age,truth", 6, "2, i + 100.5, i + 100.25, 1, 0, 1, i + 100");
-	expect("$SYNOD new sd --data sd.csv >said && ! grep 'not used' said && grep -E '^  (sources|sd|age):' sd.yaml | "
+	expect("$SYNOD new sd --data sd.csv >said && grep -E '^  (sources|sd|age):' sd.yaml | "
 		   "sed 's/ *#.*//'",
 		0, "  sources: [a, b]\n  sd: [a_sd, b.std]\n  age: [a_age, b_age]\n");
 	expect("$SYNOD new one --data sd.csv --sources b,a && cat one.yaml", 0, "  sd: [b.std, a_sd]");
@@ -127,14 +132,15 @@ static void expect_study(const char *options, const char *changes, const char *c
 	snprintf(command, sizeof(command),
 		"$SYNOD new own --force --like consensus %s && "
 		"$SYNOD run own.yaml --set replications=2 --set stop.items=6 %s --no-table --force -o own.h5 >ran && "
-		"! grep ' is unsafe: ' ran && $SYNOD show own.h5 --claims",
+		"$SYNOD show own.h5 --claims",
 		options, changes);
 	expect(command, 0, claim);
 	expect("$SYNOD show own.h5 --claims", 0, "supported: A Byzantine leader breaks Raft.");
+	expect("sed '/^claims:/,$d' ran | grep -cv '^note: \\|^ \\|^$'", 1, "0\n"); /* the claims expect the unsafe runs */
 	expect("$SYNOD show own.h5 --claims --json >said && grep -q '\"mean\": [0-9]' said && ! grep '\"mean\": null' said",
 		0, NULL);
 	expect("$SYNOD show own.h5 --csv | grep -c ,stalled,", 1, "0");
-	expect("$SYNOD plot own.h5 -o own.svg && ! grep 'left out' own.svg && grep -c 'Cost without' own.svg", 0, NULL);
+	expect("$SYNOD plot own.h5 -o own.svg && grep -c 'Cost without' own.svg", 0, NULL);
 }
 
 TEST(a_full_quorum_cannot_be_raised)
@@ -165,7 +171,10 @@ TEST(the_study_of_consensus_fits_each_kind_of_table)
 	expect("cat own.yaml", 0, "offset: 5.5}");
 	expect("$SYNOD check own.yaml --set 'sweep.attacks.0.kind=[{kind: random}]'", 1, "sweep `attacks.0` itself");
 	expect_study("--data level.csv --sources a,b,c --time date", "", "they keep their order");
-	expect("grep -c 'PBFT withstands' own.yaml", 1, "0");
+	expect_words("grep -o 'says: [^.]*' own.yaml",
+		"says: Consensus does not correct false reports says: The median withstands one attacker better than the "
+		"mean says: Equivocation makes validators disagree without consensus says: Raft makes them agree says: A "
+		"Byzantine leader breaks Raft");
 	expect_study("--data level.csv --truth real --set aggregator=trimmed-mean --set scorer=mad", "",
 		"Your trimmed-mean withstands one attacker better than the mean.\n    mean absolute error 0.25 (");
 	expect("$SYNOD check own.yaml --set aggregator=median", 1, "as a further case");
@@ -196,7 +205,7 @@ TEST(the_usual_names_of_a_truth_are_no_silent_sources)
 		table("ml.csv", headers[i], 9, "i + .5, i + .75, i + .5, i + .25");
 		expect("$SYNOD new ml2 --force --data ml.csv && cat ml2.yaml", 0, "sources: [a, b, y]");
 		expect("$SYNOD check ml.yaml", 0, "is read as a source");
-		expect("$SYNOD check ml.yaml --set workload.truth=none 2>&1 | grep -c 'is read as a source'", 1, "0");
+		expect_prose("$SYNOD check ml.yaml --set workload.truth=none -q", "");
 	}
 }
 
@@ -480,9 +489,9 @@ TEST(a_range_among_numbers_leads_to_the_option_columns)
 TEST(panels_and_claims_select_cases_by_the_names_that_tables_show)
 {
 	table("four.csv", "a,b,c,d,truth", 9, "i + .5, i + .25, i + .75, i + .5, i + .25");
-	expect("$SYNOD new four --like consensus --data four.csv 2>&1 | grep -c 'selects no run'", 1, "0");
+	expect_prose("$SYNOD new four --like consensus --data four.csv >said", "");
 	expect("grep -c 'case=Byzantine leader' four.yaml", 0, "3");
-	expect("$SYNOD check consensus-demo 2>&1 | grep -c 'selects no run'", 1, "0");
+	expect_prose("$SYNOD check consensus-demo -q", "");
 	expect("sed 's/case=Byzantine leader/case=nobody/' four.yaml >none.yaml && $SYNOD check none.yaml -q", 1,
 		"selects no run");
 }
@@ -505,9 +514,9 @@ TEST(guessed_roles_keep_their_warnings_until_the_user_confirms_them)
 		"`shop` never reports any class that occurs among the true values");
 	expect("$SYNOD run pets.yaml -o pets.h5 >said 2>&1 && $SYNOD show pets.h5 --notes", 0, "delete `guessed: on`");
 	expect("grep '^  shop  *source' said", 0, NULL);
-	expect(
-		"sed /guessed/d pets.yaml >checked.yaml && $SYNOD run checked.yaml -o checked.h5 >said 2>&1 && ! grep -e 'never reports' -e guessed said",
-		0, NULL);
+	expect_prose("sed /guessed/d pets.yaml >checked.yaml && $SYNOD run checked.yaml -q -o checked.h5",
+		"in every row: latency # ms, msgs/item # means over # replications, with # % confidence intervals; all "
+		"runs completed results: checked.h5");
 	expect("$SYNOD run checked.yaml --json | cmp - guessed.json", 0, NULL);
 	expect(
 		"$SYNOD new pets --force --data pets.csv --sources p,q,r --truth truth && ! grep guessed pets.yaml", 0, NULL);

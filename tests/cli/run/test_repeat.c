@@ -1,4 +1,5 @@
 /* Runs that are repeated, continued or merged after something has changed, and unusual ways to write a scenario. */
+#include "printed_notes.h"
 #include "program.h"
 
 #define BASE "validators: 4\nprotocol: pbft\nworkload: {kind: requests, clients: 2}\nstop: {items: 10}\n"
@@ -8,11 +9,13 @@ TEST(why_and_trace_say_if_they_repeat_another_run)
 	write_file("table.yaml", BASE "network: {latency: d.csv}\nreplications: 2\n");
 	write_file("d.csv", "delay_ms\n5\n6\n");
 	expect("$SYNOD run table.yaml -q -o table.h5", 0, NULL);
-	expect("($SYNOD why table.h5 --run 1 && $SYNOD trace table.h5 --until 9ms) 2>&1 | grep -c differs", 1, "0\n");
+	expect_words("$SYNOD why table.h5 --run 1 >said && $SYNOD trace table.h5 --until 9ms >said", "");
 	write_file("d.csv", "delay_ms\n7\n8\n");
 	expect("$SYNOD why table.h5 --run 1", 0, "this run differs from run 1 in table.h5: ");
 	expect("$SYNOD trace table.h5 --until 9ms", 0, "`synod verify` on that file says why");
-	expect("$SYNOD why table.h5 --set seed=3 2>&1 | grep -c differs", 1, "0\n");
+	expect_words("$SYNOD why table.h5 --set seed=3 >said",
+		"synod: note: d.csv has changed since table.h5 was made, and this command uses the present file: restore "
+		"it, or run the scenario again");
 }
 
 /* A folder in the place of the partial file stops the command after it has filled its journal. */

@@ -1,4 +1,5 @@
 /* The chained protocols in whole runs: what one bad leader costs, what a chain of three needs, how fast they are. */
+#include "prose.h"
 #include "study.h"
 
 #include <stdio.h>
@@ -312,7 +313,8 @@ TEST(a_stall_names_the_requests_that_a_set_has_lost)
 		"workload: {kind: requests, client_timeout: off}\n"
 		"faults: [{kind: crash, nodes: [2, 3], from: 15 ms}]\n");
 	assert_verdict(without_quorum, "stalled");
-	assert_null(strstr(without_quorum->summary.verdict_reason, "abandoned"));
+	assert_prose(
+		strdup(without_quorum->summary.verdict_reason), "after # s, only # of # validators are live; a quorum needs #");
 	outcome_close(without_quorum);
 }
 

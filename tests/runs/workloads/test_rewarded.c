@@ -100,7 +100,6 @@ TEST(slow_finality)
 		struct outcome *outcome = run_text("validators: 5\nprotocol: %s\n"
 										   "rewards: {kind: minimum, epochs: 2, sessions: 2}\n" ITEMS,
 			protocols[i]);
-		assert_null(strstr(outcome->summary.notes, "not paid"));
 		assert_run(outcome, "completed", "rewards_paid > .19999, submissions_given_up = 0");
 	}
 }

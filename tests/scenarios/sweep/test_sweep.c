@@ -333,7 +333,7 @@ TEST(test_override_contradicts)
 	for (size_t i = 0; i < sizeof(sets) / sizeof(sets[0]); i++) {
 		char *errors = read_wrong_n(text, strlen(text), sets[i], 2);
 		assert_non_null(strstr(errors, "--set protocol=pbft: error: `protocol` is set here and swept by --set "));
-		assert_null(strstr(errors, "from the sweep")); /* it says what would have been */
+		assert_null(strstr(errors, "note:")); /* no note says what the override would have done */
 		free(errors);
 	}
 	/* What lies above or below what is swept goes with it, in either order. */
