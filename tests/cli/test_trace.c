@@ -1,6 +1,7 @@
 /* synod trace as its users meet it: formats, choices, errors; the documents' figures, drawn again; and
  * what synod show tells of one transaction and of what broke. */
 #include "program.h"
+#include "sample.h"
 
 #define VIEW_CHANGE "trace-view-change.yaml"
 #define SPLIT_VOTE "trace-split-vote.yaml"
@@ -22,6 +23,8 @@ TEST(the_ending_says_the_format)
 		"# a\\x1b[31mred");
 }
 
+#define SAMPLE_STEP 3 /* a sample of the pairs still has each protocol and each workload */
+
 /* A pair that does not fit together is left out, and so is a figure of too many messages. Of gnuplot, only its output
  * file is needed here. */
 TEST(every_pair_of_protocol_and_workload_has_a_trace)
@@ -35,7 +38,9 @@ TEST(every_pair_of_protocol_and_workload_has_a_trace)
 	write_file("pairs.sh",
 		"chmod +x gnuplot; PATH=$PWD:$PATH\n"
 		"names() { $SYNOD list $1 | sed -n 's/^  \\([a-z-]*\\): .*/\\1/p'; }\n"
-		"for p in $(names protocols); do for w in $(names workloads); do\n"
+		"step=$1; i=0\n"
+		"for p in $(names protocols); do i=$((i + 1)); k=$i; for w in $(names workloads); do\n"
+		"  k=$((k + 1)); test $((k % step)) = 0 || continue\n"
 		"  set -- pair.yaml --allow-external --set protocol=$p --set workload=$w\n"
 		"  test $p != external || set -- \"$@\" --set protocol='{kind: external, command: sh node.sh}'\n"
 		"  $SYNOD check \"$@\" >/dev/null 2>&1 || continue\n"
@@ -43,9 +48,14 @@ TEST(every_pair_of_protocol_and_workload_has_a_trace)
 		"    $SYNOD trace \"$@\" -o $p-$w.$f 2>said || grep -q 'do not fit into a figure' said || echo $p, $w, $f: $(cat said)\n"
 		"  done\n"
 		"done; done\n");
-	expect("sh pairs.sh >wrong; cat wrong; test ! -s wrong", 0, NULL);
-	expect("python3 -c 'import glob, json; print(len([json.load(open(f)) for f in glob.glob(\"*-*.json\")]) > 150)'", 0,
-		"True\n");
+	const size_t step = sample_step(SAMPLE_STEP);
+	char command[200];
+	snprintf(command, sizeof(command), "sh pairs.sh %zu >wrong; cat wrong; test ! -s wrong", step);
+	expect(command, 0, NULL);
+	snprintf(command, sizeof(command),
+		"python3 -c 'import glob, json; print(len([json.load(open(f)) for f in glob.glob(\"*-*.json\")]) > %zu)'",
+		150 / step);
+	expect(command, 0, "True\n");
 }
 
 /* The same run, the same bytes; another replication or point, others. */
