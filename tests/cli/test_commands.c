@@ -555,11 +555,9 @@ TEST(draws_latencies_up_to_the_end)
 		"workload: {kind: requests, clients: 4, client_timeout: off, arrivals: {kind: regular, rate: 100 /s}}\n");
 	expect("$SYNOD run open.yaml -q --set protocol=raft -o open.h5", 0, NULL);
 	expect("$SYNOD plot open.h5 -o open --format svg --kind latency-cdf && cat open/latency-cdf.dat", 0, "\n80 100 ");
-	expect("grep font_note open/latency-cdf.gp | cut -d \"'\" -f 2 | paste -s -d ' '", 0, " 8 unanswered");
-	expect("$SYNOD run open.yaml -q --set protocol=none --set 'faults=[{kind: crash, nodes: [3]}]' -o quarter.h5", 0,
-		NULL);
-	expect("$SYNOD plot quarter.h5 -o open --force --format svg --kind latency-cdf && cat open/latency-cdf.dat", 0,
-		"\n40 75 ");
+	expect(CAPTION_OF("open/latency-cdf.gp"), 0, " 8 unanswered");
+	expect("$SYNOD run open.yaml -q --set protocol=none --set 'faults=[{kind: crash, nodes: [3]}]' -o q.h5", 0, NULL);
+	expect("$SYNOD plot q.h5 -o q --format svg --kind latency-cdf && cat q/latency-cdf.dat", 0, "\n40 75 ");
 	/* A stalled run never answers the 8 of 199 that wait. */
 	expect("$SYNOD run open.yaml -q --set protocol=raft --set 'faults=[{kind: crash, nodes: [2, 3], from: 2 s}]' "
 		   "-o stalled.h5",
