@@ -37,6 +37,7 @@ caption: >-
   {validators} validators predict the weights of parcels, and each decision waits for all predictions. Points are means of {replications} runs with 95 %
   intervals. (a) shows Raft. In (b), attackers equivocate on their predictions. In (c) and (d), the leader also equivocates.
   (b) to (d) use the attack gradient (FGSM), and the mean without a scorer.
+  In (e), each protocol has its default settings, with which only PBFT batches predictions.
 panels:
   - title: False predictions
     kpi: mae
