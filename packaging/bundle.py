@@ -29,7 +29,7 @@ on too.
 
 Lua is compiled from the archive that subprojects/lua.wrap names in synod's source.
 
-These parts are from Debian 12 and 13. There, `apt-get source NAME=VERSION` gives their sources:
+These parts are from Debian, whose archive of snapshots keeps the source package of each version:
 
 {debian}
 
@@ -58,7 +58,7 @@ def add_conda_licences(environment: Path, files: set[Path], licences: Path) -> l
     for name, package in packages.items():
         if files & {environment / file for file in package["files"]}:
             owner = packages["freetype"] if name == "libfreetype6" else package
-            if name != "libgcc":  # libstdc++.txt has its licence
+            if name not in ("libgcc", "libgomp", "libstdcxx"):  # libstdc++.txt has their licence
                 shutil.copytree(Path(owner["extracted_package_dir"]) / "info/licenses", licences / name)
             lines.append(f"    {name} {package['version']} {package['build']}: {package['license']}")
     return lines
@@ -94,9 +94,12 @@ def main(prefix: Path, libraries: Path, sources: Path, tools: Path) -> None:
     folder = prefix / "lib/synod"
     folder.mkdir(parents=True)
     gnuplot, libarchive = libraries / "gnuplot/src/gnuplot", libraries / "libarchive/libarchive.so.13"
-    conda = needed_from(libraries / "cairo/lib", gnuplot) | needed_from(libraries / "cairo/lib", libarchive)
+    environment = libraries / "conda"
+    xgboost = environment / "lib/libxgboost.so"
+    conda = {"libxgboost.so.0": xgboost}
+    for program in gnuplot, libarchive, xgboost:
+        conda |= needed_from(environment / "lib", program)
     built = {"gnuplot-program": gnuplot, libarchive.name: libarchive,
-             "libxgboost.so.0": libraries / "xgboost/libxgboost.so.0",
              "libsleef.so.3": next(libraries.glob("debian/usr/lib/*/libsleef.so.3"))}
     for name, path in (conda | built).items():
         shutil.copy(path, folder / name)
@@ -115,10 +118,11 @@ def main(prefix: Path, libraries: Path, sources: Path, tools: Path) -> None:
     lua_header = next(sources.parent.glob("source/subprojects/lua-*/src/lua.h")).read_text()
     (licences / "lua.txt").write_text(lua_header[lua_header.rindex("/***"):lua_header.rindex("#endif")])
     shutil.copyfile(next(tools.glob("share/licenses/gcc*/RUNTIME.LIBRARY.EXCEPTION")), licences / "libstdc++.txt")
+    from_conda = {*conda.values(), environment / "lib/libarchive.a"}
     (licences / "README.txt").write_text(ORIGINS.format(
         version=prefix.parent.name.removeprefix("synod-").removesuffix(".data"),
         debian="\n".join(add_debian_licences(libraries / "debian", sources, licences)),
-        conda="\n".join(add_conda_licences(libraries / "cairo", set(conda.values()), licences))))
+        conda="\n".join(add_conda_licences(environment, from_conda, licences))))
 
 
 if __name__ == "__main__":

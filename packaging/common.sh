@@ -8,7 +8,8 @@ cache=${SYNOD_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/synod}/$version
 tools=$cache/tools
 dist=$PWD/build/dist
 old_suite=bookworm  # Debian 12
-latest_suite=trixie # Debian 13
+stable_suite=trixie # Debian 13
+latest_suite=sid    # Debian's suite for development, which has the latest releases of the libraries
 # Meson downloads the sources of Lua into this folder, unless they are there already.
 export MESON_PACKAGE_CACHE_DIR="$PWD/subprojects/packagecache"
 
@@ -67,7 +68,7 @@ read_package_lists() {
 	touch status
 	address=$(mirror)
 	printf "%s [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $address %s main\n" \
-		deb "$old_suite" deb "$latest_suite" deb-src "$latest_suite" >sources.list
+		deb "$old_suite" deb "$stable_suite" deb "$latest_suite" deb-src "$stable_suite" >sources.list
 	apt_for "$1" update
 }
 
