@@ -15,7 +15,7 @@ void older_rows_repair(const struct file_repairs *repairs, const struct table_sc
 /* Reads the file's settings, and adds those that its release did not store. The caller destroys the result. */
 struct point_settings *older_settings_repair(struct results_file *file);
 
-/* Copies the schema of the runs with the labels that fit their old meaning, and adds columns for the outcomes that the release
+/* Copies the schema of the runs with the labels that fit their old meaning, and adds the columns that analyses read and the release
  * did not store. `new_runs` stays empty unless there are such columns. The caller finishes the schema and the block. False: the
  * table needs no repair. */
 bool older_runs_repair(const struct results_header *header, const struct table_schema *schema, const struct block *runs,

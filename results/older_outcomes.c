@@ -119,11 +119,14 @@ void older_meanings_store(struct point_settings *settings, const struct table_sc
 
 #define ESTIMATED "estimated from other columns, because the file does not store it"
 
-/* The columns that outcome_of_row reads, and `overloaded`. Their types are those of today's files. */
-enum { WARMUP, OVERLOADED, EVIDENCE, CAUSE, MISSING, SURE, DIVERGED, EMPTY, NEVER_ESTIMATED };
+#define NOT_STORED "empty, because the file does not store it"
+
+/* The columns that outcome_of_row and the analyses read. Their types are those of today's files. */
+enum { WARMUP, OVERLOADED, TRAFFIC, EVIDENCE, CAUSE, MISSING, SURE, DIVERGED, EMPTY, NEVER_ESTIMATED };
 static const struct column outcome_columns[] = {
 	[WARMUP] = {"warmup_s", COLUMN_REAL, "s", "0, because the file's program had no warm-up", "warm-up", SORT_TIME},
 	[OVERLOADED] = {"overloaded", COLUMN_INT, "", ESTIMATED, "overloaded runs", SORT_COUNT},
+	[TRAFFIC] = {"bytes_per_item", COLUMN_REAL, "bytes", "bytes / items", "traffic per item", SORT_VALUE},
 	[EVIDENCE] = {"unfinished_evidence", COLUMN_STRING, "", ESTIMATED},
 	[CAUSE] = {"unfinished_cause", COLUMN_STRING, "", ESTIMATED},
 	[MISSING] = {"missing_events", COLUMN_STRING, "", ESTIMATED},
@@ -136,6 +139,11 @@ static const struct column outcome_columns[] = {
 	{"worst_exact"},
 	{"worst_partial"},
 	{"worst_history"},
+	{"idle_parts", COLUMN_STRING, "", NOT_STORED},
+	{"idle_causes", COLUMN_STRING, "", NOT_STORED},
+	{"acted_keys", COLUMN_STRING, "", NOT_STORED},
+	{"notes", COLUMN_STRING, "", NOT_STORED},
+	{"note_records", COLUMN_STRING, "", NOT_STORED},
 };
 #define OUTCOME_COLUMNS (sizeof(outcome_columns) / sizeof(*outcome_columns))
 
@@ -149,6 +157,13 @@ static bool is_users_kpi(const struct outcome_columns *stored, size_t column)
 	return stored->cause < 0 || at < stored->notes;
 }
 
+/* Returns -1 unless the table has a KPI of integers with this name. */
+static int find_count(const struct table_schema *schema, const char *name)
+{
+	const int at = schema_find(schema, name);
+	return at > schema_find(schema, "verdict") && schema->columns[at].type == COLUMN_INT ? at : -1;
+}
+
 static bool is_needed(const struct outcome_columns *stored, size_t column)
 {
 	if (column == WARMUP) { /* the first format has none */
@@ -156,6 +171,13 @@ static bool is_needed(const struct outcome_columns *stored, size_t column)
 	}
 	if (column == OVERLOADED) { /* since 0.6 */
 		return schema_find(stored->schema, "overloaded") < 0 && stored->numbers[OUTCOME_UNANSWERED] >= 0;
+	}
+	if (column == TRAFFIC) { /* since 0.2 */
+		return schema_find(stored->schema, "bytes_per_item") < 0 && find_count(stored->schema, "bytes") >= 0 &&
+			find_count(stored->schema, "items") >= 0;
+	}
+	if (column >= NEVER_ESTIMATED && outcome_columns[column].type == COLUMN_STRING) {
+		return schema_find(stored->schema, outcome_columns[column].name) < 0;
 	}
 	if (column == EVIDENCE) { /* since 0.8 */
 		return stored->evidence < 0;
@@ -200,6 +222,16 @@ static enum evidence estimated_evidence(const struct run_outcome *run, const dou
 	return is_explained ? EVIDENCE_NONE : EVIDENCE_UNSTATED;
 }
 
+static double bytes_per_item(const struct table_schema *schema, const struct block *runs, size_t row)
+{
+	const int bytes = find_count(schema, "bytes"), items = find_count(schema, "items");
+	const int64_t n_items = items < 0 ? 0 : block_get(runs, schema, row, (size_t)items).integer;
+	if (bytes < 0 || n_items <= 0) {
+		return NAN;
+	}
+	return (double)block_get(runs, schema, row, (size_t)bytes).integer / (double)n_items;
+}
+
 /* As in today's files, a failed run has -1 in columns of integers, and NaN in those of real numbers. */
 static void estimate(
 	const struct outcome_columns *stored, const struct block *runs, size_t row, union cell cells[OUTCOME_COLUMNS])
@@ -213,6 +245,7 @@ static void estimate(
 	const bool has_failed = run.verdict == VERDICT_FAILED;
 	cells[WARMUP].real = has_failed ? (double)NAN : 0;
 	cells[OVERLOADED].integer = has_failed ? -1 : run.overloaded;
+	cells[TRAFFIC].real = bytes_per_item(stored->schema, runs, row);
 	cells[EVIDENCE].string = evidence_name(estimated_evidence(&run, numbers));
 	cells[CAUSE].string = cause_name(run.left.cause);
 	cells[MISSING].string = run.missing;
@@ -220,7 +253,7 @@ static void estimate(
 	cells[DIVERGED].real = has_failed ? (double)NAN : run.left.has_diverged;
 	cells[EMPTY].integer = has_failed ? -1 : (int64_t)run.left.n_empty;
 	for (size_t i = NEVER_ESTIMATED; i < OUTCOME_COLUMNS; i++) {
-		cells[i].real = NAN;
+		cells[i] = outcome_columns[i].type == COLUMN_STRING ? (union cell){.string = ""} : (union cell){.real = NAN};
 	}
 }
 

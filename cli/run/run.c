@@ -242,6 +242,11 @@ static int tell_of_finished(const struct job *job, const struct option_values *v
 	struct results_file *results = results_open(output, &error);
 	const struct table_schema *schema;
 	const struct block *runs = results == NULL ? NULL : results_table(results, TABLE_RUNS, &schema, &error);
+	if (runs != NULL && !are_runs_of(job->file, schema, runs)) {
+		snprintf(error.text, sizeof(error.text),
+			FOR_CALLER("the table of runs in %.300s is damaged: replace the file with [[--force|force=True]]"), output);
+		runs = NULL;
+	}
 	if (runs == NULL) {
 		complain("%s", error.text);
 		results_close(results);

@@ -77,11 +77,24 @@ bool store_notes(struct journal *journal, const struct note_list *notes, struct 
 	return is_stored;
 }
 
+/* Has the table all columns of text that a run of this scenario fills? */
+static bool has_texts_of(const struct scenario_file *file, const struct table_schema *schema)
+{
+	struct run_schemas schemas;
+	run_schemas_init(&schemas, file);
+	const struct table_schema *wanted = &schemas.tables[TABLE_RUNS];
+	bool has_all = true;
+	for (size_t i = (size_t)schema_find(wanted, "verdict"); i < wanted->n_columns; i++) {
+		has_all &= wanted->columns[i].type != COLUMN_STRING || schema_find_text(schema, wanted->columns[i].name) >= 0;
+	}
+	run_schemas_finish(&schemas);
+	return has_all;
+}
+
 bool are_runs_of(const struct scenario_file *file, const struct table_schema *schema, const struct block *runs)
 {
 	int point = schema_find(schema, "point"), replication = schema_find(schema, "replication");
-	bool good = point >= 0 && replication >= 0 && schema_find(schema, "verdict") >= 0 &&
-		schema_find(schema, "verdict_reason") >= 0 && schema_find(schema, "digest") >= 0;
+	bool good = point >= 0 && replication >= 0 && has_texts_of(file, schema);
 	for (size_t row = 0; good && row < runs->n_rows; row++) {
 		good = (uint64_t)block_get(runs, schema, row, (size_t)point).integer < scenario_n_points(file) &&
 			(uint64_t)block_get(runs, schema, row, (size_t)replication).integer <

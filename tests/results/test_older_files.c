@@ -6,6 +6,7 @@
 #include "results/outcome.h"
 #include "results/repairs.h"
 
+#include <math.h>
 #include <stdlib.h>
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
@@ -57,6 +58,29 @@ TEST(a_file_of_0_7_gets_its_evidence_and_todays_declarations)
 	const struct table_schema *stored;
 	results_stored_runs(file, &stored, &(struct results_error){0});
 	assert_int_equal(stored->n_columns, COUNT(columns));
+	results_close(file);
+}
+
+TEST(a_file_of_0_1_gets_its_traffic_per_item_and_empty_texts)
+{
+	static const struct column columns[] = {{"verdict", COLUMN_STRING}, {"items", COLUMN_INT}, {"bytes", COLUMN_INT}};
+	const union cell cells[] = {{.string = "completed"}, {.integer = 8}, {.integer = 100}, {.string = "stalled"},
+		{.integer = 0}, {.integer = 30}, {.string = "failed"}, {.integer = -1}, {.integer = -1}};
+	const struct results_header header = {.scenario = "", .synod_version = "0.1.0"};
+	struct results_file *file = written(state, header, (struct table_schema){COUNT(columns), columns}, cells, 3);
+	const struct table_schema *schema;
+	const struct block *runs = results_table(file, TABLE_RUNS, &schema, &(struct results_error){});
+	const int traffic = schema_find(schema, "bytes_per_item");
+	assert_true(traffic >= 0);
+	assert_true(block_get(runs, schema, 0, (size_t)traffic).real == 12.5);
+	assert_true(isnan(block_get(runs, schema, 1, (size_t)traffic).real));
+	assert_true(isnan(block_get(runs, schema, 2, (size_t)traffic).real));
+	static const char *const texts[] = {"idle_parts", "idle_causes", "acted_keys", "notes", "note_records"};
+	for (size_t i = 0; i < COUNT(texts); i++) {
+		const int text = schema_find_text(schema, texts[i]);
+		assert_true(text >= 0);
+		assert_string_equal(block_get(runs, schema, 0, (size_t)text).string, "");
+	}
 	results_close(file);
 }
 
