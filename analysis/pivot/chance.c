@@ -62,7 +62,7 @@ void pivot_say_chance(const struct pivot *pivot, char *out, size_t size)
 	static const char *const words[CHANCES] = {"timing (delays or arrivals)", "choice of attackers", "falsified values",
 		"choice or order of samples", "split of the training samples among the validators", "noise"};
 	const struct frame *frame = pivot->request.frame;
-	if (frame->table != NULL || frame->file == NULL || results_header(frame->file)->settings == NULL) {
+	if (frame->table != NULL || frame->file == NULL || study_setting(frame, "facts.workload")[0] == '\0') {
 		return; /* only the stored facts of the plugins tell what is random */
 	}
 	bool drawn[CHANCES] = {false}, is_random = false;
