@@ -43,12 +43,18 @@ use_copy() {
 		as_user "$1" 'synod run copy.yaml --module copy.so'
 }
 
+# The ordinary build has this system's HDF5, which is older than that of the packages.
+verify_outside() {
+	as_user "$1" 'synod run ordinary.h5 -q -o packaged.h5' && build/synod verify "$1/home/user/packaged.h5"
+}
+
 use_program() {
 	check "$1: a scenario runs" as_user "$2" 'synod run sensors -o sensors.h5'
 	check "$1: figures in SVG, PNG and PDF" as_user "$2" 'for format in svg png pdf; do
 		synod plot sensors.h5 --kind box --kpi mae --format $format -o figures; test -s figures/box*.$format; done'
 	check "$1: a report" as_user "$2" 'synod report sensors.h5 -o report.html; grep -q "<svg" report.html'
 	check "$1: verify reproduces the ordinary build's linear models and trees" as_user "$2" 'synod verify ordinary.h5'
+	check "$1: the ordinary build reproduces them from the package's file" verify_outside "$2"
 	check "$1: a forest, and a protocol in Lua" as_user "$2" 'synod run crash --set replications=1 --set stop.items=20 \
 		--set "sweep={predictor.kind: [forest]}"; synod run textbook-pbft --set protocol=simplex'
 	check "$1: pack and verify" as_user "$2" 'synod pack sensors.h5 --figures figures -o paper.zip; synod verify paper.zip'
