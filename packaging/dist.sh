@@ -7,7 +7,7 @@ set -eu
 
 wheel_bytes_max=40000000
 # The functions of the C library's libm whose results IEEE 754 prescribes. All others must come from libplain_math.a.
-exact='(ceil|fabs|floor|fma|fmax|fmin|fmod|frexp|ilogb|ldexp|l?l?round|l?l?rint|modf|nearbyint|nextafter|remainder|scalbn|sqrt|trunc)[fl]?'
+exact='(ceil|fabs|feclearexcept|feholdexcept|feupdateenv|floor|fma|fmax|fmin|fmod|frexp|ilogb|ldexp|l?l?round|l?l?rint|modf|nearbyint|nextafter|remainder|scalbn|sqrt|trunc)[fl]?'
 
 # The wheel as `pip wheel` makes it, but with static libraries and glibc 2.28.
 build_wheel() {
