@@ -18,6 +18,7 @@ from auditwheel.lddtree import ldd
 PACKAGING = Path(__file__).resolve().parent
 # These packages give only headers, or another package has their licence.
 WITHOUT_LICENCE = ("libsleef-dev", "libxgboost-dev", "libarchive-dev", "libglib2.0-dev", "libgsl-dev")
+OWN_CXX = "libsynod-stdc++.so.6"
 ORIGINS = """\
 synod's own source is under the MIT licence. The program contains GSL, which is under the GNU General Public License,
 version 3 or later (GPL-3.txt). These terms therefore apply to the compiled program. The other files here are the
@@ -105,6 +106,10 @@ def main(prefix: Path, libraries: Path, sources: Path, tools: Path) -> None:
         shutil.copy(path, folder / name)
         output_of(tools / f"bin/{libraries.name}-conda-linux-gnu-strip", folder / name)
         output_of("patchelf", "--set-rpath", "$ORIGIN", folder / name)
+    # A user's module may load the system's C++ library first, which is too old for XGBoost.
+    (folder / "libstdc++.so.6").rename(folder / OWN_CXX)
+    output_of("patchelf", "--set-soname", OWN_CXX, folder / OWN_CXX)
+    output_of("patchelf", "--replace-needed", "libstdc++.so.6", OWN_CXX, folder / "libxgboost.so.0")
     output_of("patchelf", "--set-rpath", "$ORIGIN/../lib/synod", prefix / "bin/synod")
     shutil.copy(PACKAGING / "gnuplot.sh", folder / "gnuplot")
     shutil.copy(PACKAGING / "fonts.conf", folder)

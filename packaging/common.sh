@@ -92,6 +92,12 @@ emulator() {
 	[ "$1" = "$(uname -m)" ] || echo "qemu-$1 -L $tools/$1-conda-linux-gnu/sysroot"
 }
 
+# old_loader PROCESSOR FOLDER: the words that load a program with glibc 2.28 and the libraries in FOLDER, and no others.
+old_loader() {
+	glibc=$tools/$1-conda-linux-gnu/sysroot/lib64
+	echo "$glibc/ld-2.28.so --inhibit-cache --library-path $2:$glibc"
+}
+
 # export_commit FOLDER: the files of the last commit. A synod that is built from them prints this commit as its source.
 export_commit() {
 	git diff --quiet HEAD || say "this builds the last commit, without the changes since"

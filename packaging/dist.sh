@@ -41,6 +41,18 @@ check_arithmetic() {
 	! $(emulator "$processor") "$1" --version | grep -q fused || fail "the package's GSL fuses multiplications"
 }
 
+# check_glibc FOLDER FILE...: fails unless glibc 2.28 loads the files with the libraries in the folder. auditwheel cannot tell,
+# since it expects the system to provide the C++ library, although the package contains it.
+check_glibc() {
+	folder=$1
+	shift
+	for file in "$@"; do
+		# shellcheck disable=SC2046 # the emulator has several words
+		loaded=$($(emulator "$processor") $(old_loader "$processor" "$folder") --list "$file" 2>&1) || fail "$loaded"
+		! echo "$loaded" | grep "not found" || fail "$file does not run with glibc 2.28"
+	done
+}
+
 package() {
 	sh packaging/libraries.sh "$processor"
 	rm -rf "$work"
@@ -53,14 +65,12 @@ package() {
 	mv "$prefix/../scripts" "$prefix/bin"
 	python packaging/bundle.py "$prefix" "$here" "$cache/sources" "$tools"
 	check_arithmetic "$prefix/bin/synod"
+	check_glibc "$prefix/lib/synod" "$prefix/bin/synod" "$prefix/lib/synod/gnuplot-program" "$prefix"/lib/synod/*.so*
 
-	wheel pack --dest-dir "$work" "$tree" >/dev/null
 	platform=manylinux_2_28_$processor
 	wheel=$dist/synod-$version-py3-none-$platform.whl
-	rm -f "$wheel"
-	auditwheel repair --only-plat --wheel-dir "$dist" "$work"/*.whl >"$work/auditwheel.log" 2>&1 ||
-		fail "auditwheel refuses the wheel: $(tail -n 3 "$work/auditwheel.log")"
-	[ -e "$wheel" ] || fail "auditwheel has chosen another tag than $platform: see $work/auditwheel.log"
+	sed -i "s/^Tag: .*/Tag: py3-none-$platform/" "$tree"/*.dist-info/WHEEL
+	wheel pack --dest-dir "$dist" "$tree" >/dev/null
 	[ "$(wc -c <"$wheel")" -lt $wheel_bytes_max ] || fail "$wheel has more than $wheel_bytes_max bytes"
 
 	name=synod-$version-linux-$processor

@@ -48,6 +48,14 @@ verify_outside() {
 	as_user "$1" 'synod run ordinary.h5 -q -o packaged.h5' && build/synod verify "$1/home/user/packaged.h5"
 }
 
+verify_with_old_glibc() (
+	unpacked=$(mktemp -d)
+	trap 'rm -rf "$unpacked"' EXIT
+	# shellcheck disable=SC2046 # the loader has several words
+	tar -xzf "$dist/$name.tar.gz" --strip-components=1 -C "$unpacked" &&
+		$(old_loader "$processor" "$unpacked/lib/synod") "$unpacked/bin/synod" verify "$given/ordinary.h5"
+)
+
 use_program() {
 	check "$1: a scenario runs" as_user "$2" 'synod run sensors -o sensors.h5'
 	check "$1: figures in SVG, PNG and PDF" as_user "$2" 'for format in svg png pdf; do
@@ -76,7 +84,7 @@ cat >>"$given/readme.py" <<'END'
 result.plot(kind="box", kpi="mae").save("python.svg")
 END
 
-check "auditwheel confirms the tag" says "\"manylinux_2_28_$processor\"" "$tools/bin/auditwheel" show "$dist/$wheel"
+check "the archive reproduces the ordinary build's result with glibc 2.28" verify_with_old_glibc
 for release in bookworm trixie; do
 	bare=$cache/$processor/$release
 	once "$bare" make_system $release
