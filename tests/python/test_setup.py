@@ -122,6 +122,11 @@ class Content(Case):
         self.assertNotIn("validators", rows["system"])
         self.assertNotIn("ms", setup_of(sweep={"network.latency": ["0.5 ms", "20 ms"]})["system"])
 
+    def test_a_list_of_any_length_shows_its_last_entry(self):
+        rows = setup_of(validators=400, protocol={"kind": "nakamoto", "power": list(range(7000, 7400))},
+                        stop={"items": 1})
+        self.assertIn("7003, ..., 7399 (400 in all)", rows["system"])
+
     def test_a_caption_does_not_widen_a_figure_by_its_setup(self):
         widths = []
         for n_faults in 0, 8:
