@@ -12,6 +12,11 @@
 #define FUSES \
 	"{ $SYNOD --version | grep -q -e -fused && $SYNOD check $scenario | grep -A 1 '^predictor' | grep -q 'kind: linear'; }"
 
+/* The stored digests are those of XGBoost 1.7, and other versions grow other forests from the same seed. */
+#define OTHER_FOREST \
+	"{ $SYNOD show $first --csv | grep -q ,forest, && ! $SYNOD show $first | grep -q '^xgboost  *1\\.7'; }"
+#define EXCUSED FUSES " || " OTHER_FOREST
+
 static void expect_of(const char *name, const char *commands)
 {
 	char command[2000];
@@ -27,7 +32,7 @@ static void expect_first_replications(const char *name)
 	expect_of(name,
 		MASK " $SYNOD run $scenario -q --force --set replications=1 -o $first > /dev/null && "
 			 "$SYNOD show $first --csv | " AS_STORED " > r.csv && test $(wc -l < r.csv) -gt 1 && "
-			 "awk -F, 'NR == 1 || $2 == 0' $all | { cmp - r.csv || " FUSES "; }");
+			 "awk -F, 'NR == 1 || $2 == 0' $all | { cmp - r.csv || " EXCUSED "; }");
 }
 
 /* A sample has only every seventh point of a scenario whose replication takes more than SLOW_S. Few sweeps have a key
@@ -50,7 +55,7 @@ static void expect_some_points(const char *name)
 	snprintf(commands, sizeof(commands),
 		"n=$(grep -c '^[0-9]*,0,' $all) && for point in $(seq 0 %d $((n - 1))); do " MASK
 		" $SYNOD run $scenario -q --force --set replications=1 --shard $point/$n -o $first > /dev/null && "
-		"$SYNOD show $first --csv | " AS_STORED " | tail -n 1 | { grep -xFf - $all || " FUSES "; } || exit; done",
+		"$SYNOD show $first --csv | " AS_STORED " | tail -n 1 | { grep -xFf - $all || " EXCUSED "; } || exit; done",
 		SAMPLE_STEP);
 	expect_of(name, commands);
 }
@@ -60,7 +65,7 @@ static void expect_all_replications(const char *name)
 {
 	expect_of(name,
 		"grep -q '^0,1,' $all || exit 0; cp $first r.h5 && $SYNOD run $scenario -q -o r.h5 > /dev/null && "
-		"$SYNOD show r.h5 --csv | " AS_STORED " | { cmp - $all || " FUSES "; }");
+		"$SYNOD show r.h5 --csv | " AS_STORED " | { cmp - $all || " EXCUSED "; }");
 }
 
 TEST(shipped_scenarios_have_their_digests)
