@@ -8,10 +8,9 @@
 # networks/hotstuff.yaml, network interfaces of 1 Gbit/s, and crashes at random times, 3 s long on average. Requests for two
 # blocks are under way, but a validator misses those that arrive while it is down.
 #
-# The mean time for a block depends on the other timeouts, which we had to assume.
 # The measured system gossiped its blocks between its machines, whereas the scenario sends them directly. The mean time for a
-# block varies widely between runs: it is 2.6 s with these ten replications, and 2.0 s with 40, which have an uncertainty of 10
-# %.
+# block depends on the other timeouts, which we had to assume, and it varies widely between runs. It is 2.6 s with these ten
+# replications, and 2.0 s with 40, where its 95 % confidence interval is about 10 % to either side.
 title: Tendermint on five cloud regions, with crashes
 replications: 10
 stop: {time: 60 s}
