@@ -165,18 +165,19 @@ static __attribute__((noinline)) void receive_other(struct node *node, const str
 /* Nearly all messages are of the group's protocol, and go to an honest validator. */
 static void receive(struct node *node, const struct message *message)
 {
-	const struct group_member *member = &groups_of(node)->members[node->id];
-	struct seating *seating = &member->group->seating;
-	if (message->kind < MESSAGE_PROTOCOL + seating->kind_offset || node->byzantine) {
+	const struct groups *groups = groups_of(node);
+	const struct group_member *member = &groups->members[node->id];
+	const unsigned offset = groups->layers->kind_offset;
+	if (message->kind < MESSAGE_PROTOCOL + offset || node->byzantine) {
 		receive_other(node, message);
 		return;
 	}
-	const struct group_member *sender = &groups_of(node)->members[message->from];
+	const struct group_member *sender = &groups->members[message->from];
 	if (sender->group == member->group) {
 		struct message own = *message;
-		own.kind = (uint8_t)(message->kind - seating->kind_offset);
+		own.kind = (uint8_t)(message->kind - offset);
 		own.from = sender->index & (SIM_NODES_MAX - 1);
-		seat_give(seating, member->seat, node, &own);
+		seat_give(&member->group->seating, member->seat, node, &own);
 	}
 }
 
