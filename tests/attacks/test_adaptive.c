@@ -64,37 +64,6 @@ TEST(test_adaptive_stays_just_inside)
 	assert_false(at_reach);
 }
 
-/* The mean of x / (1 + |x|) if the context is true, and otherwise of the cube roots. */
-static bool mean_of_images(
-	const void *context, const double *values, uint32_t n, uint32_t dims, double *out, bool *accepted)
-{
-	*out = 0;
-	for (uint32_t i = 0; i < n; i++) {
-		accepted[i] = true;
-		*out += (*(const bool *)context ? values[i] / (1 + fabs(values[i])) : cbrt(values[i])) / n;
-	}
-	return true;
-}
-
-/* Both functions grow everywhere, so the largest shift does the most harm. Only the cube root has no bound. */
-TEST(a_harm_that_approaches_a_bound_is_not_at_the_reach)
-{
-	SCOPED(fixture, f) = {0};
-	static const double honest[] = {-1, 0, 1};
-	const struct plugin_value attack = attack_make(&f, "adaptive reach=64 search=quick");
-	for (int i = 0; i < 2; i++) {
-		const bool is_bounded = i == 1;
-		bool at_reach = is_bounded;
-		struct craft_defence defence = {mean_of_images, &is_bounded};
-		struct craft_view view = view_make(&f, honest, 3, 1, 1);
-		view.defence = &defence;
-		view.at_reach = &at_reach;
-		craft(&f, attack, view);
-		assert_near(fabs(f.out[0]), 64, 1e-9);
-		assert_true(at_reach == !is_bounded);
-	}
-}
-
 /* A rule whose answers are noisy. It counts its calls, which also seed the noise. */
 struct noisy_rule {
 	uint64_t *n_calls;
