@@ -27,6 +27,7 @@ struct merger {
 	bool *counts;       /* the row is the first of its point, and the point has the key's plugin */
 	const char **texts; /* "": the point does not state the key */
 	size_t *of_row, *first_row;
+	const char *none_text; /* the key's text for the value `none`; "": no point has this value */
 };
 
 static size_t find_key(const struct merger *merger, const char *key, size_t length)
@@ -99,6 +100,7 @@ static const char *read_texts(struct merger *merger, const char *key, const char
 	const struct frame *frame = merger->frame;
 	const char *text = NULL, *last_words = NULL, *last_value = NULL;
 	bool varies = false;
+	merger->none_text = "";
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		merger->counts[row] = frame->point[row] == row && (merger->selected == NULL || merger->selected[row]) &&
 			has_plugin(frame, row, plugin);
@@ -111,6 +113,7 @@ static const char *read_texts(struct merger *merger, const char *key, const char
 		if (words != last_words || value != last_value) { /* the settings share equal texts */
 			text = words[0] == '\0' ? "" : arena_strdup(&merger->phrases->arena, setup_words(words, value).text);
 			varies |= previous != NULL && strcmp(previous, text) != 0;
+			merger->none_text = strcmp(value, "none") == 0 ? text : merger->none_text;
 		}
 		last_words = words;
 		last_value = value;
@@ -198,6 +201,7 @@ static void add(struct merger *merger, struct setup_phrase phrase, const char *o
 	if (text[0] != '\0') {
 		phrase.owner = arena_strdup(&phrases->arena, owner);
 		phrase.text = arena_strdup(&phrases->arena, text);
+		phrase.is_none = strcmp(text, merger->none_text) == 0;
 		phrases->list = memory_grow(phrases->list, sizeof(phrase), phrases->n + 1, &phrases->capacity);
 		phrases->list[phrases->n++] = phrase;
 	}
@@ -216,7 +220,7 @@ static void add_shared(struct merger *merger, struct setup_phrase phrase, const 
 		add(merger, phrase, "", text);
 	}
 	for (size_t i = 0; i < n && plugin != NULL; i++) {
-		if (strcmp(earlier->list[i].key, plugin) == 0) {
+		if (strcmp(earlier->list[i].key, plugin) == 0 && !earlier->list[i].is_none) {
 			add(merger, phrase, earlier->list[i].owner, text);
 		}
 	}

@@ -11,6 +11,7 @@ struct setup_phrase {
 	const char *owner;  /* such as "raft" or "4 validators and 7 validators"; "": all points that have the plugin */
 	const char *text;   /* such as "3 attackers" */
 	bool needs_details; /* a phrase such as "each scorer" only introduces the phrases of its plugin's keys */
+	bool is_none;       /* a phrase such as "no scorer" has no details */
 };
 
 struct setup_phrases {

@@ -122,6 +122,11 @@ class Content(Case):
         self.assertNotIn("validators", rows["system"])
         self.assertNotIn("ms", setup_of(sweep={"network.latency": ["0.5 ms", "20 ms"]})["system"])
 
+    def test_a_missing_plugin_has_no_details(self):
+        rows = setup_of(validators=9, zip={"case": ["one", "many"], "groups": ["none", {"count": 3, "protocol": "raft"}]})
+        self.assertIn("one: no groups;", rows["system"])
+        self.assertEqual(rows["system"].count("3 groups"), 1)
+
     def test_a_list_of_any_length_shows_its_last_entry(self):
         rows = setup_of(validators=400, protocol={"kind": "nakamoto", "power": list(range(7000, 7400))},
                         stop={"items": 1})
