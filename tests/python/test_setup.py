@@ -123,7 +123,8 @@ class Content(Case):
         self.assertNotIn("ms", setup_of(sweep={"network.latency": ["0.5 ms", "20 ms"]})["system"])
 
     def test_a_missing_plugin_has_no_details(self):
-        rows = setup_of(validators=9, zip={"case": ["one", "many"], "groups": ["none", {"count": 3, "protocol": "raft"}]})
+        designs = ["none", {"count": 3, "protocol": "raft"}]
+        rows = setup_of(validators=9, zip={"case": ["one", "many"], "groups": designs})
         self.assertIn("one: no groups;", rows["system"])
         self.assertEqual(rows["system"].count("3 groups"), 1)
 
