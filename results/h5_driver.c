@@ -150,8 +150,9 @@ hid_t sink_create_file(struct sink *sink, const char *path, hid_t creation)
 	struct sink_settings settings = {sink};
 	H5Pset_driver(access, sink->driver, &settings);
 	H5Pset_fclose_degree(access, H5F_CLOSE_STRONG);
-	/* The default depends on the library's version, and with it the bytes of the file. */
-	H5Pset_libver_bounds(access, H5F_LIBVER_EARLIEST, H5F_LIBVER_V110);
+	/* The default depends on the library's version, and with it the bytes of the file. The format of HDF5 1.8 is the oldest
+	 * one with an index of attributes. Without an index, each of a table's hundreds of attributes needs a search of all. */
+	H5Pset_libver_bounds(access, H5F_LIBVER_V18, H5F_LIBVER_V110);
 	hid_t file = H5Fcreate(path, H5F_ACC_TRUNC, creation, access);
 	H5Pclose(access);
 	return file;

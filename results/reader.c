@@ -60,6 +60,21 @@ struct results_file {
 
 /* --- Texts and numbers --- */
 
+static enum string_form fixed_form(hid_t type)
+{
+	return H5Tget_strpad(type) == H5T_STR_SPACEPAD ? STRING_SPACE : STRING_NUL;
+}
+
+/* The length of a string in a field of fixed width. */
+static size_t fixed_length(const struct field *field, const char *at)
+{
+	size_t length = strnlen(at, field->bytes);
+	while (field->form == STRING_SPACE && length > 0 && at[length - 1] == ' ') {
+		length--;
+	}
+	return length;
+}
+
 typedef herr_t read_value(hid_t object, hid_t type, void *value);
 
 static herr_t read_attribute(hid_t attribute, hid_t type, void *value)
@@ -78,27 +93,23 @@ static char *read_string(hid_t object, hid_t type, hid_t space, read_value *read
 	if (H5Tget_class(type) != H5T_STRING || H5Sget_simple_extent_npoints(space) != 1) {
 		return NULL;
 	}
-	/* Reads with the stored character set, since HDF5 does not convert between them. ASCII is valid UTF-8. */
-	hid_t memory = H5Tcopy(H5T_C_S1);
-	H5Tset_cset(memory, H5Tget_cset(type));
+	/* Reading with the stored type spares HDF5 a conversion, which would take longer than the rest. */
 	char *text = NULL;
 	if (H5Tis_variable_str(type) > 0) {
 		char *pointer = NULL;
-		H5Tset_size(memory, H5T_VARIABLE);
-		if (read(object, memory, &pointer) >= 0) {
+		if (read(object, type, &pointer) >= 0) {
 			text = memory_copy_text(pointer ? pointer : "");
 			H5free_memory(pointer);
 		}
-	} else {
-		size_t bytes = H5Tget_size(type) + 1;
-		H5Tset_size(memory, bytes);
-		text = memory_zeroed(bytes, 1);
-		if (read(object, memory, text) < 0) {
-			free(text);
-			text = NULL;
-		}
+		return text;
 	}
-	H5Tclose(memory);
+	const struct field field = {.bytes = H5Tget_size(type), .form = fixed_form(type)};
+	text = memory_zeroed(field.bytes + 1, 1);
+	if (read(object, type, text) < 0) {
+		free(text);
+		return NULL;
+	}
+	text[fixed_length(&field, text)] = '\0';
 	return text;
 }
 
@@ -281,7 +292,7 @@ static hid_t member_type(hid_t stored, struct column *column, struct field *fiel
 		if (H5Tis_variable_str(stored) > 0) {
 			field->form = STRING_POINTER;
 		} else {
-			field->form = H5Tget_strpad(stored) == H5T_STR_SPACEPAD ? STRING_SPACE : STRING_NUL;
+			field->form = fixed_form(stored);
 		}
 		return H5Tcopy(stored);
 	default:
@@ -601,10 +612,7 @@ static const char *unpack_string(const struct field *field, const unsigned char 
 		memcpy(&pointer, at, sizeof(pointer));
 		return pointer;
 	}
-	size_t length = strnlen((const char *)at, field->bytes);
-	while (field->form == STRING_SPACE && length > 0 && at[length - 1] == ' ') {
-		length--;
-	}
+	const size_t length = fixed_length(field, (const char *)at);
 	memcpy(buffer, at, length);
 	buffer[length] = '\0';
 	return buffer;

@@ -83,15 +83,13 @@ static struct setting *find(const struct point_settings *settings, const char *k
 static struct setting *find_or_add(struct point_settings *settings, const char *key)
 {
 	assert(settings != NULL);
-	struct setting *setting = find(settings, key);
-	if (setting != NULL) {
-		return setting;
+	const size_t place = settings_place(settings, key);
+	if (place < settings->n && strcmp(settings->all[place].key, key) == 0) {
+		return &settings->all[place];
 	}
 	settings->all = memory_grow(settings->all, sizeof(*settings->all), settings->n + 1, &settings->capacity);
-	setting = &settings->all[settings->n++];
-	for (; setting > settings->all && strcmp(setting[-1].key, key) > 0; setting--) {
-		*setting = setting[-1];
-	}
+	struct setting *setting = &settings->all[place];
+	memmove(setting + 1, setting, (settings->n++ - place) * sizeof(*setting));
 	*setting = (struct setting){.key = arena_strdup(&settings->texts, key)};
 	return setting;
 }

@@ -46,16 +46,16 @@ static size_t column_bytes(const struct column *column, size_t width)
 
 /* On failure, no object is closed, since that would clear HDF5's error stack. Closing the file later closes
  * all its objects. */
+static bool write_shaped(hid_t object, const char *name, hid_t type, hid_t space, const void *value)
+{
+	hid_t attribute = H5Acreate2(object, name, type, space, H5P_DEFAULT, H5P_DEFAULT);
+	return attribute >= 0 && H5Awrite(attribute, type, value) >= 0 && H5Aclose(attribute) >= 0;
+}
+
 static bool write_attribute(hid_t object, const char *name, hid_t type, const void *value)
 {
 	hid_t space = H5Screate(H5S_SCALAR);
-	hid_t attribute = H5Acreate2(object, name, type, space, H5P_DEFAULT, H5P_DEFAULT);
-	if (attribute < 0 || H5Awrite(attribute, type, value) < 0) {
-		return false;
-	}
-	H5Aclose(attribute);
-	H5Sclose(space);
-	return true;
+	return write_shaped(object, name, type, space, value) && H5Sclose(space) >= 0;
 }
 
 /* All texts have a fixed length. HDF5 1.10 stores texts of variable length in its global heap and crashes if
@@ -219,6 +219,7 @@ static hid_t dataset_create(struct writer *writer, enum table_id table)
 /* Writes the descriptions of columns: always the unit and help, and other attributes if they are set. */
 static bool write_column_texts(hid_t dataset, const struct table_schema *schema)
 {
+	hid_t type = text_type(1), space = H5Screate(H5S_SCALAR);
 	bool written = true;
 	for (size_t i = 0; i < schema->n_columns && written; i++) {
 		const struct column *column = &schema->columns[i];
@@ -236,15 +237,15 @@ static bool write_column_texts(hid_t dataset, const struct table_schema *schema)
 		for (size_t k = 0; k < sizeof(texts) / sizeof(texts[0]) && written; k++) {
 			const char *text = texts[k].text ? texts[k].text : "";
 			if (texts[k].always || text[0] != '\0') {
-				size_t bytes = strlen(texts[k].what) + strlen(column->name) + 2;
-				char *name = memory_resize(NULL, bytes);
-				snprintf(name, bytes, "%s.%s", texts[k].what, column->name);
-				written = write_text(dataset, name, text);
+				char *name = memory_resize(NULL, strlen(texts[k].what) + strlen(column->name) + 2);
+				stpcpy(stpcpy(stpcpy(name, texts[k].what), "."), column->name);
+				H5Tset_size(type, text[0] != '\0' ? strlen(text) : 1);
+				written = write_shaped(dataset, name, type, space, text);
 				free(name);
 			}
 		}
 	}
-	return written;
+	return written && H5Sclose(space) >= 0 && H5Tclose(type) >= 0;
 }
 
 static bool table_create(struct writer *writer, enum table_id table)

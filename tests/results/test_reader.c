@@ -233,14 +233,20 @@ TEST_WITH(h5dump_reads_it, folder_setup, folder_teardown)
 
 /* --- Files by other hands --- */
 
-static void text_attribute(hid_t object, const char *name, const char *text)
+static void typed_attribute(hid_t object, const char *name, hid_t type, const char *text)
 {
-	hid_t type = H5Tcopy(H5T_C_S1), space = H5Screate(H5S_SCALAR);
-	H5Tset_size(type, strlen(text) + 1);
+	hid_t space = H5Screate(H5S_SCALAR);
 	hid_t attribute = H5Acreate2(object, name, type, space, H5P_DEFAULT, H5P_DEFAULT);
 	H5Awrite(attribute, type, text);
 	H5Aclose(attribute);
 	H5Sclose(space);
+}
+
+static void text_attribute(hid_t object, const char *name, const char *text)
+{
+	hid_t type = H5Tcopy(H5T_C_S1);
+	H5Tset_size(type, strlen(text) + 1);
+	typed_attribute(object, name, type, text);
 	H5Tclose(type);
 }
 
@@ -292,6 +298,8 @@ static void foreign_table(hid_t file, const struct foreign_row rows[2])
 	hid_t space = H5Screate_simple(1, &(hsize_t){2}, NULL);
 	hid_t dataset = H5Dcreate2(file, "runs", type, space, H5P_DEFAULT, H5P_DEFAULT, H5P_DEFAULT);
 	assert_true(H5Dwrite(dataset, type, H5S_ALL, H5S_ALL, H5P_DEFAULT, rows) >= 0);
+	typed_attribute(dataset, "unit.wide", wide, "kilograms");
+	typed_attribute(dataset, "unit.spaces", spaces, "m / s ");
 	H5Dclose(dataset);
 	H5Sclose(space);
 	H5Tclose(pointer);
@@ -319,6 +327,8 @@ TEST_WITH(files_of_other_writers_are_read, folder_setup, folder_teardown)
 	assert_non_null(block);
 	assert_int_equal(schema->n_columns, 6);
 	assert_string_equal(schema->columns[0].unit, "");
+	assert_string_equal(schema->columns[3].unit, "kilograms");
+	assert_string_equal(schema->columns[4].unit, "m / s");
 	assert_string_equal(schema->columns[0].label, ""); /* it says none, as files of before */
 	assert_int_equal(schema->columns[0].sort, SORT_NONE);
 	assert_true(block_get(block, schema, 0, 0).integer == -1);
