@@ -31,7 +31,7 @@ static const struct drawing drawing_units = {random_unit_at, random_units_from, 
 
 /* Draws the numbers of one piece of the receivers i, i + 1, ... of n, and returns its size. `to` lists the
  * receivers; NULL: 0 .. n - 1. Receivers with close numbers are drawn as a vector over their range, since the
- * gaps cost less than single draws. */
+ * gaps cost less than single draws. The numbers do not depend on this choice. */
 static inline uint32_t draw_piece(const struct drawing *drawing, struct random_key key, uint64_t number,
 	const uint32_t *to, uint32_t i, uint32_t n, double out[CHUNK])
 {
@@ -44,7 +44,9 @@ static inline uint32_t draw_piece(const struct drawing *drawing, struct random_k
 	to += i;
 	uint32_t first = to[0];
 	uint32_t n_piece = 1;
-	while (n_piece < n_left && to[n_piece] > to[n_piece - 1] && to[n_piece] - first < CHUNK) {
+	const bool begins_sparse = n_left >= RANDOM_LISTED_MIN &&
+		to[RANDOM_LISTED_MIN - 1] - first >= 2 * RANDOM_LISTED_MIN;
+	while (!begins_sparse && n_piece < n_left && to[n_piece] > to[n_piece - 1] && to[n_piece] - first < CHUNK) {
 		n_piece++;
 	}
 	uint32_t span = to[n_piece - 1] - first + 1;

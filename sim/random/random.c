@@ -221,6 +221,14 @@ static void listed_words_plain(
 	}
 }
 
+static void listed_normals_plain(
+	const uint64_t *words, struct random_key key, uint64_t counter, const uint32_t *indices, double *out, uint32_t n)
+{
+	for (uint32_t i = 0; i < n; i++) {
+		out[i] = normal_of(words[i], key, counter, indices[i]);
+	}
+}
+
 #ifdef __x86_64__
 /* Returns the position of the first word in the buffer. */
 static inline PHILOX_AVX2 const uint64_t *words_avx2(
@@ -255,9 +263,8 @@ static inline PHILOX_AVX2 __m256d abscissas_avx2(__m256i words)
 	return _mm256_add_pd(_mm256_sub_pd(above, _mm256_set1_pd(0x1p84 + 0x1p53 + 0x1p52)), below);
 }
 
-/* The normals of four words, whose indices start at `first`. */
-static inline PHILOX_AVX2 void normals_four(
-	const uint64_t w[4], struct random_key key, uint64_t counter, uint32_t first, double out[4])
+/* The normals of four words. Returns a bit for each word that needs normal_beyond instead. */
+static inline PHILOX_AVX2 unsigned normals_inside(const uint64_t w[4], double out[4])
 {
 	const struct ziggurat_layer *layers = ziggurat_layers;
 	__m256d a = _mm256_loadu2_m128d(&layers[w[2] % ZIGGURAT_LAYERS].inside, &layers[w[0] % ZIGGURAT_LAYERS].inside);
@@ -266,7 +273,14 @@ static inline PHILOX_AVX2 void normals_four(
 	__m256d size = _mm256_andnot_pd(_mm256_set1_pd(-0.0), j);
 	int inside = _mm256_movemask_pd(_mm256_cmp_pd(size, _mm256_unpacklo_pd(a, b), _CMP_LT_OQ));
 	_mm256_storeu_pd(out, _mm256_mul_pd(j, _mm256_unpackhi_pd(a, b)));
-	for (unsigned beyond = ~(unsigned)inside & 15; beyond != 0; beyond &= beyond - 1) {
+	return ~(unsigned)inside & 15;
+}
+
+/* The normals of four words, whose indices start at `first`. */
+static inline PHILOX_AVX2 void normals_four(
+	const uint64_t w[4], struct random_key key, uint64_t counter, uint32_t first, double out[4])
+{
+	for (unsigned beyond = normals_inside(w, out); beyond != 0; beyond &= beyond - 1) {
 		uint32_t k = (uint32_t)__builtin_ctz(beyond);
 		out[k] = normal_beyond(w[k], key, counter, first + k);
 	}
@@ -301,6 +315,18 @@ static PHILOX_AVX2 void listed_words_avx2(
 	}
 }
 
+static PHILOX_AVX2 void listed_normals_avx2(
+	const uint64_t *words, struct random_key key, uint64_t counter, const uint32_t *indices, double *out, uint32_t n)
+{
+	for (uint32_t done = 0; done < n; done += 4) {
+		const uint32_t first = done + 4 <= n ? done : n - 4;
+		for (unsigned beyond = normals_inside(words + first, out + first); beyond != 0; beyond &= beyond - 1) {
+			const uint32_t i = first + (uint32_t)__builtin_ctz(beyond);
+			out[i] = normal_beyond(words[i], key, counter, indices[i]);
+		}
+	}
+}
+
 /* Two blocks of each counter, which is the size of one vector pass. */
 static PHILOX_AVX2 void normals_two_avx2(struct random_key key, uint64_t counter, double out[8])
 {
@@ -318,6 +344,7 @@ static PHILOX_AVX2 void normals_two_avx2(struct random_key key, uint64_t counter
 #define normals_avx2 normals_plain
 #define normals_two_avx2 normals_two_plain
 #define listed_words_avx2 listed_words_plain
+#define listed_normals_avx2 listed_normals_plain
 #endif
 
 static void normals_two_plain(struct random_key key, uint64_t counter, double out[8])
@@ -371,9 +398,7 @@ void random_normals_listed(struct random_key key, uint64_t counter, const uint32
 {
 	uint64_t words[RANDOM_LISTED_MAX];
 	listed_words(key, counter, indices, words, n);
-	for (uint32_t i = 0; i < n; i++) {
-		out[i] = normal_of(words[i], key, counter, indices[i]);
-	}
+	(HAS_VECTORS ? listed_normals_avx2 : listed_normals_plain)(words, key, counter, indices, out, n);
 }
 
 void random_units_at(struct random_key key, uint64_t counter, double *out, uint32_t n)
