@@ -138,7 +138,7 @@ static void apply_entries(struct node *seat, const struct batch *batch, bool rep
 		group->successor = node->id;
 		group->elected = NODE_NONE;
 	}
-	group->seating.is_unsettled |= member->owes_probe || group->successor == node->id;
+	node->world->is_unsettled |= member->owes_probe || group->successor == node->id;
 	execute_decisions(node, reply);
 }
 
@@ -158,7 +158,7 @@ static void apply(struct node *seat, uint64_t instance, uint64_t view, const str
 		mandate->decisions = arena_grow(arena, mandate->decisions, sizeof(*mandate->decisions), mandate->capacity,
 			instance + 1, &mandate->capacity);
 		mandate->decisions[++mandate->n_decisions] = (struct decision){batch, view};
-		seat->seating->is_unsettled = true;
+		seat->world->is_unsettled = true;
 	}
 }
 

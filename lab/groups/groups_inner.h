@@ -61,12 +61,17 @@ struct group {
 struct group_member {
 	struct group *group;
 	struct node *seat;         /* in its group */
+	struct node *upper_seat;   /* of its group, whoever holds it */
 	struct number_set ordered; /* entries */
-	uint32_t index;            /* of this seat */
 	uint32_t n_probes;         /* that it has seen ordered */
 	uint32_t known_leader;     /* of the upper protocol, as its gateway was last told */
 	bool owes_probe;           /* it submits the next probe after its present handler */
 	bool has_represented;
+};
+
+/* Each message needs the places of two validators, so these are in a small array of their own. */
+struct group_place {
+	uint32_t group_i, seat_i;
 };
 
 /* Counts the members of each group in a set of validators. Successive questions concern nearly the same set, so it keeps the
@@ -86,6 +91,7 @@ struct groups {
 	struct seating representatives;
 	struct group *list;
 	struct group_member *members; /* by validator */
+	struct group_place *places;   /* the same */
 	struct protocol_forgery forgeries[LAYERS];
 	unverified_in unverified[LAYERS]; /* NULL: receivers verify all that a message shows */
 	uint64_t inspected_kinds;         /* of these two functions, as the world knows the kinds */
@@ -114,13 +120,13 @@ static inline struct group_member *member_of(const struct node *node)
 
 static inline uint32_t group_index(const struct groups *groups, uint32_t validator)
 {
-	return (uint32_t)(groups->members[validator].group - groups->list);
+	return groups->places[validator].group_i;
 }
 
 /* The upper seat of the validator's group. */
 static inline struct node *upper_seat(const struct node *node)
 {
-	return &groups_of(node)->representatives.seats[group_index(groups_of(node), node->id)];
+	return groups_of(node)->members[node->id].upper_seat;
 }
 
 static inline bool represents(const struct node *node)

@@ -105,9 +105,10 @@ static void settle(struct node *node)
 			member->owes_probe = false;
 			give_entry(member->seat, entry_of(member->n_probes, ENTRY_PROBE));
 		} else {
-			return;
+			break;
 		}
 	}
+	node->world->is_unsettled = false;
 }
 
 /* --- Messages --- */
@@ -166,18 +167,19 @@ static __attribute__((noinline)) void receive_other(struct node *node, const str
 static void receive(struct node *node, const struct message *message)
 {
 	const struct groups *groups = groups_of(node);
-	const struct group_member *member = &groups->members[node->id];
 	const unsigned offset = groups->layers->kind_offset;
 	if (message->kind < MESSAGE_PROTOCOL + offset || node->byzantine) {
 		receive_other(node, message);
 		return;
 	}
-	const struct group_member *sender = &groups->members[message->from];
-	if (sender->group == member->group) {
+	const struct group_place sender = groups->places[message->from];
+	if (sender.group_i == group_index(groups, node->id)) {
+		struct node *seat = node->world->seats[node->id];
 		struct message own = *message;
 		own.kind = (uint8_t)(message->kind - offset);
-		own.from = sender->index & (SIM_NODES_MAX - 1);
-		seat_give(&member->group->seating, member->seat, node, &own);
+		own.from = sender.seat_i & (SIM_NODES_MAX - 1);
+		groups->layers->inner->receive(seat, &own);
+		seat_settle(seat, node);
 	}
 }
 

@@ -32,6 +32,7 @@ void seat_move(struct node *seat, uint32_t validator)
 	seating->members = memcpy(
 		arena_alloc(&seat->world->arena, size), seating->members, size); /* a roster has the old list */
 	seating->members[seat->id] = validator;
+	seat->holder = &seat->world->nodes[validator];
 	seating_make_lasting(seating);
 }
 
