@@ -5,7 +5,7 @@
 SCHEMES is `light`, `dark` or `light,dark`. SCRIPT is loaded into each page, and CALL is an expression that returns a
 list of mistakes. The program prints these, or "no mistakes".
 
-Chromium's windows are at least 500 px wide, so a phone's width needs its DevTools protocol, here over two pipes.
+It controls Chromium through the DevTools protocol, over two pipes.
 """
 import json
 import os
@@ -20,12 +20,12 @@ class Browser:
     def __enter__(self):
         commands, self.commands = os.pipe()
         self.answers, answers = os.pipe()
-        options = ['--headless=new', '--disable-gpu', '--disable-background-networking', '--disable-component-update',
+        options = ['--disable-gpu', '--disable-background-networking', '--disable-component-update',
                    '--disable-sync', '--no-first-run', '--remote-debugging-pipe',
                    f'--user-data-dir={os.getcwd()}/profile']
         if os.getuid() == 0:
             options.append('--no-sandbox')
-        start = 'exec chromium "$@" 3<&0 4>&1 </dev/null >/dev/null'  # it expects the pipes as files 3 and 4
+        start = 'exec chromium-headless-shell "$@" 3<&0 4>&1 </dev/null >/dev/null'  # its pipes are the files 3 and 4
         self.process = subprocess.Popen(['sh', '-c', start, 'sh', *options],
                                         stdin=commands, stdout=answers, stderr=subprocess.DEVNULL)
         os.close(commands)

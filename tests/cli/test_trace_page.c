@@ -3,7 +3,7 @@
 
 #define CHECK "python3 $SOURCE/tests/cli/trace_page.py"
 #define CHROMIUM \
-	"chromium --headless=new $([ $(id -u) = 0 ] && echo --no-sandbox) --disable-gpu --disable-background-networking " \
+	"chromium-headless-shell $([ $(id -u) = 0 ] && echo --no-sandbox) --disable-gpu --disable-background-networking " \
 	"--disable-component-update --disable-sync --no-first-run --user-data-dir=$PWD/profile "
 /* Reads a page, and prints the items in its list of decisions. */
 #define DECIDED \
@@ -65,8 +65,8 @@ TEST(choices_narrow_a_page)
 /* On a phone and on a desk, with the keyboard alone; the browser reports nothing. */
 TEST(a_page_can_be_used)
 {
-	if (system("command -v chromium >/dev/null") != 0) {
-		skip_without("chromium");
+	if (system("command -v chromium-headless-shell >/dev/null") != 0) {
+		skip_without("chromium-headless-shell");
 	}
 	expect(
 		"$SYNOD trace s.yaml -o s.html && (cat s.html; echo '<script>'; cat $SOURCE/tests/cli/trace_page.js; echo '</script>') "
@@ -80,8 +80,8 @@ TEST(a_page_can_be_used)
 /* Opens the page of a trace in a browser, and compares the value of a function of trace_displays.js with `wanted`. */
 static void expect_display(const char *arguments, const char *call, const char *wanted)
 {
-	if (system("command -v chromium >/dev/null") != 0) {
-		skip_without("chromium");
+	if (system("command -v chromium-headless-shell >/dev/null") != 0) {
+		skip_without("chromium-headless-shell");
 	}
 	char command[1500];
 	snprintf(command, sizeof(command),
@@ -208,8 +208,8 @@ TEST(the_texts_of_many_senders_are_cut)
 /* `pages` is a colour scheme, followed by pairs of a page and a call of trace_controls.js. */
 static void expect_no_mistakes(const char *pages)
 {
-	if (system("command -v chromium >/dev/null") != 0) {
-		skip_without("chromium");
+	if (system("command -v chromium-headless-shell >/dev/null") != 0) {
+		skip_without("chromium-headless-shell");
 	}
 	char command[1000];
 	snprintf(
