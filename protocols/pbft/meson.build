@@ -1,4 +1,4 @@
-protocols_sources += files(
+pbft_sources = files(
   'buffer.c',
   'checkpoint.c',
   'fast.c',
@@ -16,3 +16,4 @@ protocols_sources += files(
   'view_change.c',
   'votes.c',
 )
+protocols_sources += pbft_sources

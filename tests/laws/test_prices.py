@@ -16,6 +16,7 @@ example       The bytes that the manual prints under post-quantum signatures fol
 
 The protocols take turns, so 18 cases cover all. Usage: test_prices.py [N [FIRST [PART]]]. $SYNOD is the program."""
 import json
+import os
 import random
 import re
 import sys
@@ -309,12 +310,19 @@ PARTS = {"certificates": certificates, "views": views, "reports": reports, "byte
          "mempools": mempools, "cores": cores, "timers": timers, "example": example}
 
 
+def parts_of(case):
+    """The gate's sample (testing/sample.h) has the parts that check the manual, and every third other part."""
+    always = ("certificates", "example")
+    return [name for i, name in enumerate(PARTS)
+            if "SYNOD_SAMPLE" not in os.environ or name in always or (i + case) % 3 == 0]
+
+
 def main():
     protocols, n_misses = list(TABLE), 0
     assert len(protocols) == 18
     for case in cases(10 * len(protocols)):
         protocol = protocols[case % len(protocols)]
-        for name in sys.argv[3:] or PARTS:
+        for name in sys.argv[3:] or parts_of(case):
             for miss in PARTS[name](random.Random(f"{case} {name}"), protocol):
                 print(f"case {case}, {name}: {protocol}: {miss}", flush=True)
                 n_misses += 1

@@ -70,8 +70,9 @@ for steps, status, skips_a, expected in [
 
 
 def dev_passes(meson_status, counts_said):
-    """Calls the two functions of ./dev that judge the tests, with stand-ins for the programs that they start."""
-    functions = re.findall(r"^(?:run_tests|counts)\(\) \{.*?^\}", Path(sys.argv[1], "dev").read_text(), re.S | re.M)
+    """Calls the functions of ./dev that judge the tests, with stand-ins for the programs that they start."""
+    dev = Path(sys.argv[1], "dev").read_text()
+    functions = re.findall(r"^(?:run_tests|run_built_tests|counts)\(\) \{.*?^\}", dev, re.S | re.M)
     script = ["n_passed=0 n_failed=0 n_skipped=0", "say() { :; }", "compile() { :; }", "rm() { :; }",
               f"meson() {{ return {meson_status}; }}", f"python3() {{ echo {counts_said}; }}",
               *functions, "run_tests build", "counts"]
