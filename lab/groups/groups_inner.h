@@ -61,7 +61,6 @@ struct group {
 struct group_member {
 	struct group *group;
 	struct node *seat;         /* in its group */
-	struct node *upper_seat;   /* of its group, whoever holds it */
 	struct number_set ordered; /* entries */
 	uint32_t n_probes;         /* that it has seen ordered */
 	uint32_t known_leader;     /* of the upper protocol, as its gateway was last told */
@@ -126,7 +125,7 @@ static inline uint32_t group_index(const struct groups *groups, uint32_t validat
 /* The upper seat of the validator's group. */
 static inline struct node *upper_seat(const struct node *node)
 {
-	return groups_of(node)->members[node->id].upper_seat;
+	return &groups_of(node)->representatives.seats[group_index(groups_of(node), node->id)];
 }
 
 static inline bool represents(const struct node *node)
