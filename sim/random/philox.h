@@ -59,10 +59,15 @@ static inline void philox(struct random_key key, uint64_t counter, uint32_t inde
 #ifdef __x86_64__
 #define PHILOX_AVX2 __attribute__((target("avx2")))
 
-/* Computes four blocks, given by index and counter, of two words each. A 64-bit lane holds one 32-bit word of
+/* The first and the second words of four blocks. */
+struct philox_blocks {
+	__m256i first, second;
+};
+
+/* Computes four blocks, given by index and counter. A 64-bit lane holds one 32-bit word of
  * a block. Its upper bits may hold anything, since the multiplication ignores them. */
-static inline __attribute__((always_inline)) PHILOX_AVX2 void philox_lanes(
-	struct random_key key, __m256i counters, __m256i indices, uint64_t words[8])
+static inline __attribute__((always_inline)) PHILOX_AVX2 struct philox_blocks philox_blocks_of(
+	struct random_key key, __m256i counters, __m256i indices)
 {
 	const __m256i m0 = _mm256_set1_epi64x(PHILOX_M4x32_0), m1 = _mm256_set1_epi64x(PHILOX_M4x32_1);
 	__m256i w0 = _mm256_set1_epi64x(PHILOX_W32_0), w1 = _mm256_set1_epi64x(PHILOX_W32_1);
@@ -83,9 +88,17 @@ static inline __attribute__((always_inline)) PHILOX_AVX2 void philox_lanes(
 		k0 = _mm256_add_epi64(k0, w0);
 		k1 = _mm256_add_epi64(k1, w1);
 	}
-	__m256i x = _mm256_blend_epi32(a, _mm256_slli_epi64(b, 32), 0xaa);
-	__m256i y = _mm256_blend_epi32(c, _mm256_slli_epi64(d, 32), 0xaa);
-	__m256i even = _mm256_unpacklo_epi64(x, y), odd = _mm256_unpackhi_epi64(x, y);
+	return (struct philox_blocks){
+		_mm256_blend_epi32(a, _mm256_slli_epi64(b, 32), 0xaa), _mm256_blend_epi32(c, _mm256_slli_epi64(d, 32), 0xaa)};
+}
+
+/* The same, with the two words of each block side by side. */
+static inline __attribute__((always_inline)) PHILOX_AVX2 void philox_lanes(
+	struct random_key key, __m256i counters, __m256i indices, uint64_t words[8])
+{
+	const struct philox_blocks blocks = philox_blocks_of(key, counters, indices);
+	__m256i even = _mm256_unpacklo_epi64(blocks.first, blocks.second),
+			odd = _mm256_unpackhi_epi64(blocks.first, blocks.second);
 	_mm256_storeu_si256((__m256i *)(void *)words, _mm256_permute2x128_si256(even, odd, 0x20));
 	_mm256_storeu_si256((__m256i *)(void *)(words + 4), _mm256_permute2x128_si256(even, odd, 0x31));
 }

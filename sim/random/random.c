@@ -306,12 +306,9 @@ static PHILOX_AVX2 void listed_words_avx2(
 	for (uint32_t done = 0; done < n; done += 4) {
 		const uint32_t i = done + 4 <= n ? done : n - 4; /* the last pass overlaps the one before */
 		const __m256i four = _mm256_cvtepu32_epi64(_mm_loadu_si128((const __m128i *)(const void *)(indices + i)));
-		uint64_t words[8];
-		philox_lanes(key, counters, _mm256_srli_epi64(four, 1), words);
-#pragma GCC unroll 4
-		for (uint32_t k = 0; k < 4; k++) {
-			out[i + k] = words[2 * k + indices[i + k] % 2];
-		}
+		const struct philox_blocks blocks = philox_blocks_of(key, counters, _mm256_srli_epi64(four, 1));
+		const __m256i is_odd = _mm256_cmpgt_epi64(_mm256_setzero_si256(), _mm256_slli_epi64(four, 63));
+		_mm256_storeu_si256((__m256i *)(void *)(out + i), _mm256_blendv_epi8(blocks.first, blocks.second, is_odd));
 	}
 }
 
