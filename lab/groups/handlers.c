@@ -179,7 +179,7 @@ static void receive(struct node *node, const struct message *message)
 		own.kind = (uint8_t)(message->kind - offset);
 		own.from = sender.seat_i & (SIM_NODES_MAX - 1);
 		groups->layers->inner->receive(seat, &own);
-		seat_settle(seat, node);
+		seat_settle(seat);
 	}
 }
 

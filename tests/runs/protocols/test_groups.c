@@ -215,6 +215,32 @@ TEST(a_multicast_in_one_event_changes_nothing)
 	}
 }
 
+static void ignore_run(void *, const struct trace_run *)
+{
+}
+
+static void ignore_event(void *, const struct trace_event *)
+{
+}
+
+/* In a traced run, each receiver translates its own copy of a multicast. Otherwise they share one translation. */
+TEST(a_shared_translation_changes_nothing)
+{
+	static const char *const delays[] = {"10 ms", "{kind: lognormal, median: 10 ms, sigma: 1}"};
+	const struct trace_sink sink = {.begin = ignore_run, .event = ignore_event, .skips_handlers = true};
+	for (size_t i = 0; i < 2 * N_PROTOCOLS; i++) {
+		struct study *study = study_open(
+			"validators: 27\nprotocol: %s\ngroups: {count: 5, protocol: %s}\n"
+			"network: {latency: %s}\nworkload: {kind: requests, clients: 3}\nstop: {items: 30}\n",
+			protocols[(i / 2 + 1) % N_PROTOCOLS], protocols[i / 2], delays[i % 2]);
+		char plain[DIGEST_TEXT], traced[DIGEST_TEXT];
+		run_with(study, nullptr, 0, plain);
+		run_with(study, &sink, 0, traced);
+		assert_string_equal(plain, traced);
+		study_close(study);
+	}
+}
+
 /* Votes are always under way, so some of them are addressed to the former representative when its seat moves. */
 TEST(a_multicast_reaches_the_representatives_of_its_time)
 {
