@@ -58,11 +58,12 @@ TEST(a_result_stores_the_note_on_its_sweep)
 TEST(no_shipped_scenario_loses_a_key_or_omits_signatures)
 {
 	expect(
-		"for scenario in $SOURCE/scenarios/*.yaml $SOURCE/scenarios/*/*.yaml; do $SYNOD check \"$scenario\" -q --json || exit; done >said && ! grep -e lost_key -e 'the size of signatures' said",
+		"for scenario in $SOURCE/scenarios/*.yaml $SOURCE/scenarios/*/*.yaml; do $SYNOD check \"$scenario\" -q --json || exit; done >said && ! grep -e lost_key -e unequal_signatures said",
 		0, NULL);
 	write_file("lone.lua", "function request(transaction) commit(transaction + 1, transaction) end\n");
 	write_file("s.yaml", BASE "node: {sign: 1 ms}\nsweep: {protocol: [pbft, lone.lua]}\n");
 	expect("$SYNOD check s.yaml -q", 0, "the size of signatures");
+	expect("$SYNOD check s.yaml -q --json", 0, "\"unequal_signatures\"");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);

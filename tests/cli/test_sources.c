@@ -96,9 +96,7 @@ TEST(names_stand_for_validators)
 	expect("$SYNOD verify r.h5", 0, NULL);
 	expect(RUN "--set 'faults=[{kind: crash, nodes: [roof]}]' --set validators=2", 2, "no validator reports `roof`");
 	write_file("e.csv", "from,to\nroof,south\nroof,north\n");
-	expect(
-		"! $SYNOD check s.yaml --set network.topology=e.csv --set network.gossip=flood 2>&1 | grep 'order of appearance'",
-		0, NULL);
+	expect_prose("$SYNOD check s.yaml -q --set network.topology=e.csv --set network.gossip=flood", "");
 	write_file("e.csv", "from,to\nx,y\nx,z\n");
 	expect("$SYNOD check s.yaml --set network.topology=e.csv --set network.gossip=flood", 0, "order of appearance");
 }

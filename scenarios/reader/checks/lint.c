@@ -613,6 +613,7 @@ static void report_signing(const struct unequal_signing *signing, struct diagnos
 		"synod adds the size of signatures to the messages of `%s`, but not to those of `%s`. This favours `%s` in "
 		"traffic, and in speed on narrow links. Unless its message sizes already include signatures, %s",
 		signing->with_signatures, signing->without_signatures, signing->without_signatures, signing->remedy);
+	diagnostics_code(diagnostics, "unequal_signatures", nullptr);
 }
 
 static void note_caution(const void *run, const char *subject, struct place place, const char *predicate)

@@ -146,7 +146,8 @@ TEST(a_missing_module_is_named_wherever_a_result_runs_again)
 	for (size_t i = 0; i < sizeof(scenarios) / sizeof(*scenarios); i++) {
 		setenv("SCENARIO", scenarios[i], 1);
 		expect("eval $INSTALLED check $SCENARIO", 0, "the scenario ran with the module ");
-		expect("! eval $INSTALLED check --module seven.so $SCENARIO 2>&1 | grep 'the scenario ran with'", 0, NULL);
+		/* The notes concern the replaced aggregator and the scales of the data. */
+		expect_prose("eval $INSTALLED check -q --module seven.so $SCENARIO", "[note] [note]");
 	}
 	expect("$INSTALLED verify seven.h5", 1, "seven.h5 was made with the module seven: add --module");
 	expect("$INSTALLED run seven.yaml -q -o plain.h5 && $INSTALLED stats plain.h5 seven.h5 --kpi mae", 0,
@@ -433,7 +434,10 @@ TEST(a_count_of_a_variant_is_not_mistaken_for_another)
 	expect_not_noted("$INSTALLED run eager.yaml -q --module eager.so -o eager.h5", "module-kpi");
 	expect("$INSTALLED stats eager.h5 --kpi retries --by protocol --against raft --words", 0,
 		"Runs that do not measure this KPI are shown as 0 (raft).");
-	expect("! $INSTALLED stats eager.h5 --kpi elections --by protocol 2>&1 | grep 'do not measure'", 0, NULL);
+	expect_prose("$INSTALLED stats eager.h5 --kpi elections --by protocol",
+		"elections by protocol; pairs are runs with the same replication number, which share their random numbers "
+		"# comparison has no test, because the runs within each group are all equal. "
+		"The value is equal in all replications, so it is treated as one observation and has no confidence interval.");
 }
 
 /* An attack that does BODY, and then sends 1000 as the first number. */
