@@ -100,7 +100,8 @@ static inline size_t *count_of(struct queue *queue, unsigned slot)
 	return (size_t *)queue->counts + slot;
 }
 
-static inline void add_to_bucket(struct queue *queue, struct queue_entry entry)
+/* Returns the bucket's slot. */
+static inline unsigned add_to_bucket(struct queue *queue, struct queue_entry entry)
 {
 	unsigned slot = slot_of(queue, entry.time);
 	struct queue_bucket *bucket = &queue->buckets[slot];
@@ -118,6 +119,7 @@ static inline void add_to_bucket(struct queue *queue, struct queue_entry entry)
 	}
 	chunk->entries[chunk->n++] = entry;
 	++*count_of(queue, slot);
+	return slot;
 }
 
 static void reserve_current(struct queue *queue, size_t n)
@@ -241,11 +243,34 @@ static void prepare(struct queue *queue)
 	}
 }
 
-void queue_push(struct queue *queue, sim_time time, uint64_t handle)
+static __attribute__((noinline)) void push_later(struct queue *queue, struct queue_entry entry)
 {
 	prepare(queue);
-	push(queue, (struct queue_entry){time, handle});
+	queue->recent_time = entry.time;
+	queue->recent_slot = add_to_bucket(queue, entry);
+}
+
+static __attribute__((noinline)) void push_current(struct queue *queue, struct queue_entry entry)
+{
+	assert(entry.time >= queue->popped);
+	prepare(queue);
+	insert_current(queue, entry);
+}
+
+/* With constant delays, most entries have the time of the previous one, so their bucket is known. */
+void queue_push(struct queue *queue, sim_time time, uint64_t handle)
+{
+	const struct queue_entry entry = {time, handle};
 	queue->n++;
+	if (time <= queue->current_end) {
+		push_current(queue, entry);
+	} else if (time != queue->recent_time || queue->buckets[queue->recent_slot].last->n == QUEUE_CHUNK_ENTRIES) {
+		push_later(queue, entry);
+	} else {
+		struct queue_chunk *chunk = queue->buckets[queue->recent_slot].last;
+		chunk->entries[chunk->n++] = entry;
+		++*count_of(queue, queue->recent_slot);
+	}
 }
 
 void queue_push_many(struct queue *queue, const struct queue_entry *entries, size_t n)
@@ -276,6 +301,7 @@ static struct queue_chunk *take_bucket(struct queue *queue, unsigned slot)
 	struct queue_chunk *first = queue->buckets[slot].first;
 	queue->buckets[slot] = (struct queue_bucket){0};
 	*count_of(queue, slot) = 0;
+	queue->recent_time = 0;
 	digits[(slot & 0xff) >> 6] &= ~(UINT64_C(1) << (slot & 63));
 	if ((digits[0] | digits[1] | digits[2] | digits[3]) == 0) {
 		queue->levels &= ~(1u << level);
@@ -374,14 +400,16 @@ static void deal_out(struct queue *queue, struct queue_chunk *chunk)
 	queue->current_end = min;
 	while (chunk != NULL) {
 		struct queue_chunk *next = chunk->next;
-		for (size_t i = 0; i < chunk->n; i++) {
-			if (chunk->entries[i].time == min) {
-				reserve_current(queue, queue->n_current + 1);
-				queue->current[queue->n_current++] = chunk->entries[i];
+		reserve_current(queue, queue->n_current + chunk->n);
+		struct queue_entry *to = queue->current + queue->n_current;
+		for (const struct queue_entry *entry = chunk->entries, *end = entry + chunk->n; entry < end; entry++) {
+			if (entry->time == min) {
+				*to++ = *entry;
 			} else {
-				add_to_bucket(queue, chunk->entries[i]);
+				add_to_bucket(queue, *entry);
 			}
 		}
+		queue->n_current = (size_t)(to - queue->current);
 		give_back(queue, chunk);
 		chunk = next;
 	}

@@ -61,6 +61,9 @@ struct queue {
 	size_t n;        /* all entries */
 	unsigned bias;   /* the lowest digit has 8 - bias bits */
 	unsigned levels; /* bit l: a bucket of level l holds entries */
+	/* The bucket of the latest entry of queue_push. The time is 0 if any bucket has been taken since. */
+	sim_time recent_time;
+	unsigned recent_slot;
 	uint64_t digits[QUEUE_LEVELS][QUEUE_DIGITS / 64];
 	size_t counts[QUEUE_LEVELS][QUEUE_DIGITS];
 	struct queue_bucket *buckets; /* QUEUE_LEVELS * QUEUE_DIGITS */
