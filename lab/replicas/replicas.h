@@ -32,19 +32,21 @@ struct reply {
 };
 
 struct replica {
-	uint64_t *executed; /* bits by transaction */
+	/* The members that each instance needs come first, in one cache line. */
+	alignas(64) uint64_t *executed; /* bits by transaction */
 	size_t executed_words;
-	uint64_t applied;     /* the last instance executed */
-	uint64_t n_applied;   /* instances */
-	uint64_t n_positions; /* executed transactions, where the protocol promises no order */
+	uint64_t applied;   /* the last instance executed */
+	uint64_t n_applied; /* instances */
 	uint64_t n_committed;
-	void *state;            /* the application's */
+	uint64_t history;                /* digest of the executed batches and their instances, without empty ones */
+	void *state;                     /* the application's */
+	struct tentative_log *tentative; /* NULL: nothing yet */
+
+	uint64_t n_positions;   /* executed transactions, where the protocol promises no order */
 	void *treasury;         /* the state of the treasury; NULL: none */
-	uint64_t history;       /* digest of the executed batches and their instances, without empty ones */
 	uint32_t failed_checks; /* bits, by the application's checks */
 	struct reply *replies;  /* by transaction, a ring; where results are positions in the log, only at liars */
 	size_t replies_capacity;
-	struct tentative_log *tentative; /* NULL: nothing yet */
 	struct tentative_log *final_log; /* committed batches, where finality is probabilistic; `first` is 0. NULL: none
 									  * yet */
 };

@@ -139,7 +139,7 @@ void pbft_vote_fast(struct node *node, struct pbft_slot *slot)
 	slot->votes_fast = true;
 	slot->fast_view = slot->view;
 	slot->fast_batch = slot->batch;
-	vote_set_settle(slot->fast, node_arena(node), slot->batch->digest, node->n_validators);
+	vote_set_settle(slot->fast, node, slot->batch->digest);
 	if (!pbft_is_primary(node)) {
 		vote_set_add(slot->fast, node, node->id, slot->batch->digest, true);
 	}

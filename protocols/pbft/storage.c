@@ -280,8 +280,8 @@ static void restore_slot(struct node *node, struct pbft_slot *slot, const struct
 		return;
 	}
 	uint64_t digest = slot->batch->digest;
-	vote_set_settle(&slot->prepares, node_arena(node), digest, node->n_validators);
-	vote_set_settle(&slot->commits, node_arena(node), digest, node->n_validators);
+	vote_set_settle(&slot->prepares, node, digest);
+	vote_set_settle(&slot->commits, node, digest);
 	if (!pbft_is_primary(node) && !slot->withheld) {
 		vote_set_add(&slot->prepares, node, node->id, digest, true);
 	}

@@ -26,18 +26,17 @@ bool vote_set_add_other(
 			return false;
 		}
 		/* A liar's vote arrived first: most votes name another digest. */
-		vote_set_settle(votes, node_arena(node), digest, node->n_validators);
+		vote_set_settle(votes, node, digest);
 		return true;
 	}
 	votes->digest = digest; /* before the proposal arrives, the first vote sets the digest provisionally */
 	return vote_set_add(votes, node, from, digest, false);
 }
 
-void vote_set_settle(struct vote_set *votes, struct arena *arena, uint64_t digest, uint32_t n_validators)
+void vote_set_recount(struct vote_set *votes, const struct node *node, uint64_t digest)
 {
-	if (votes->digest == digest) {
-		return;
-	}
+	struct arena *arena = node_arena(node);
+	const uint32_t n_validators = node->n_validators;
 	/* The earlier digest came from liars or their victims. Their votes are kept. */
 	struct other_vote *old = votes->others;
 	votes->others = NULL;
@@ -62,17 +61,4 @@ void vote_set_settle(struct vote_set *votes, struct arena *arena, uint64_t diges
 			votes->others = other;
 		}
 	}
-}
-
-void vote_set_clear(struct vote_set *votes, uint32_t n_validators)
-{
-	if (votes->n > 0) {
-		votes->bits[0] = 0; /* usually the only one */
-		for (uint32_t i = 1; i < bits_words(n_validators); i++) {
-			votes->bits[i] = 0;
-		}
-	}
-	votes->n = 0;
-	votes->digest = 0;
-	votes->others = NULL;
 }
