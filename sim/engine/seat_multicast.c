@@ -7,9 +7,11 @@
 
 #include <string.h>
 
-/* The prefetch distance in events for a seat, and for its state, which is found through the seat. Chosen. */
+/* The prefetch distance in events for a seat, for its state, which is found through the seat, and for the packet of a
+ * multicast whose copies arrive together. Chosen. */
 #define EXPECT_SEAT 3
 #define EXPECT_STATE 1
+#define EXPECT_MULTICAST 1
 
 /* Gives a copy of the world's message the kind and the sender that the seats know. */
 static inline void translate_for_seats(const struct seating *seating, struct message *copy)
@@ -88,62 +90,81 @@ void seat_multicast(struct node *seat, struct message *message)
 
 /* --- Arrivals --- */
 
-static inline bool is_undisturbed(const struct world *world, const struct node *holder)
+/* The handle of the event that follows after n others, if it has this kind. Otherwise 0. */
+static inline uint64_t event_ahead(const struct world *world, size_t n, enum event_kind kind)
 {
-	return __builtin_expect(!(world->stopped | world->filtered | world->is_unsettled), 1) &&
-		__builtin_expect(holder->alive & !holder->byzantine, 1);
+	const struct queue *queue = &world->traffic->queue;
+	const uint64_t handle = queue->head + n < queue->n_current ? queue->current[queue->head + n].handle : 0;
+	return handle_kind(handle) == kind ? handle : 0;
 }
 
-/* Delivers a multicast to the seats in order, as long as they can take the short way. Returns the index of the first seat that
- * it has not passed. */
-static inline uint32_t give_to_seats(struct world *world, const struct seating *seating, const struct message *message)
+/* Reads the validator only if some node has failed, since the members of a group lie far apart in memory. */
+static inline bool is_undisturbed(const struct world *world, const struct node *holder)
 {
-	void (*const short_way)(struct node *, const struct message *) = seating->short_way;
+	return __builtin_expect(world->disturbances == 0, 1) ||
+		(!world->stopped && !world->filtered && !world->is_unsettled && holder->alive && !holder->byzantine);
+}
+
+/* Delivers a multicast to the seats in order, as long as they can take the short way. Returns the first seat that it has not
+ * passed. */
+static inline struct node *give_to_seats(
+	struct world *world, const struct seating *seating, const struct message *message)
+{
 	const uint64_t mark = mark_of(message);
 	struct message own = *message;
 	translate_for_seats(seating, &own);
-	const struct node *sender = &seating->seats[own.from], *end = &seating->seats[seating->m];
+	struct node *sender = &seating->seats[own.from], *end = &seating->seats[seating->m];
 	struct node *seat = &seating->seats[own.from == 0], *served = nullptr;
 	while (seat < end && is_undisturbed(world, seat->holder)) {
-		count_arrival(world, seat->holder->id, mark);
-		short_way(seat, &own);
+		count_arrival(world, (size_t)(seat->holder - world->nodes), mark);
+		seating->short_way(seat, &own);
 		served = seat++;
-		seat += seat == sender; /* a branch would be mispredicted in each multicast */
+		/* The hint asks for a conditional move, since a branch would be mispredicted in each multicast. */
+		seat = __builtin_expect_with_probability(seat == sender, true, .5) ? sender + 1 : seat;
 	}
 	if (served != nullptr) {
 		seat_settle(served);
 	}
-	return (uint32_t)(seat - seating->seats);
+	return seat;
 }
 
-void net_arrive_members(struct world *world, uint32_t roster, uint32_t index)
+/* Delivers a multicast to the members from the index `first` on, as single copies. */
+static __attribute__((noinline)) void give_to_members(
+	struct world *world, uint32_t roster, uint32_t index, uint32_t first)
 {
 	struct packet *packet = packet_at(world, index);
-	const struct seating *seating = world->rosters[roster].seating;
-	const bool may_go_short = world->ops->receive == seating->long_way && roster == seating->roster;
-	for (uint32_t i = may_go_short ? give_to_seats(world, seating, &packet->message) : 0;
-		i < seating->m && !world->stopped; i++) {
+	for (uint32_t i = first; i < world->rosters[roster].seating->m && !world->stopped; i++) {
 		const uint32_t member = world->rosters[roster].members[i];
 		if (member != packet->message.from) {
 			packet->remaining++;
 			net_arrive_from(world, packet->message.from, member, index);
 		}
 	}
-	packet_release(world, index, packet);
 }
 
-/* The handle of the event that follows after n others, if it is an EVENT_ARRIVE_SEAT. Otherwise 0. */
-static inline uint64_t seat_arrival_ahead(const struct queue *queue, size_t n)
+void net_arrive_members(struct world *world, uint32_t roster, uint32_t index)
 {
-	const uint64_t handle = queue->head + n < queue->n_current ? queue->current[queue->head + n].handle : 0;
-	return handle_kind(handle) == EVENT_ARRIVE_SEAT ? handle : 0;
+	struct packet *packet = packet_at(world, index);
+	const struct seating *seating = world->rosters[roster].seating;
+	const uint64_t later = event_ahead(world, EXPECT_MULTICAST, EVENT_ARRIVE_MEMBERS);
+	if (later != 0) {
+		__builtin_prefetch(packet_at(world, handle_which(later)));
+	}
+	const struct node *rest = seating->seats;
+	if (__builtin_expect(world->ops->receive == seating->long_way && roster == seating->roster, 1)) {
+		rest = give_to_seats(world, seating, &packet->message);
+	}
+	if (__builtin_expect(rest < seating->seats + seating->m, 0)) {
+		give_to_members(world, roster, index, rest->id);
+	}
+	packet_release(world, index, packet);
 }
 
 /* Successive arrivals are at seats that lie far apart in memory. */
 static inline void expect_seats(const struct world *world)
 {
-	const uint64_t far = seat_arrival_ahead(&world->traffic->queue, EXPECT_SEAT),
-				   near = seat_arrival_ahead(&world->traffic->queue, EXPECT_STATE);
+	const uint64_t far = event_ahead(world, EXPECT_SEAT, EVENT_ARRIVE_SEAT),
+				   near = event_ahead(world, EXPECT_STATE, EVENT_ARRIVE_SEAT);
 	if (far != 0) {
 		__builtin_prefetch(world->seats[handle_whom(far)]);
 		__builtin_prefetch(packet_at(world, handle_which(far)));

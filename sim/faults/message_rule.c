@@ -623,7 +623,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	snprintf(state->name, sizeof(state->name), "rule %u", index);
 	world_add_windowed_shaper(world, &state->shaper);
 	for (size_t i = 0; rule->action == RULE_REPLACE && i < rule->from.n; i++) {
-		world->nodes[rule->from.nodes[i]].byzantine = true;
+		world_make_byzantine(world, rule->from.nodes[i]);
 	}
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &rule->common,
