@@ -7,6 +7,7 @@
 #include "environment.h"
 #include "measure/measure.h"
 #include "measure/outages.h"
+#include "groups/groups.h"
 #include "membership/membership.h"
 #include "progress.h"
 #include "replicas/retention.h"
@@ -88,6 +89,7 @@ void memory_check(struct lab *lab)
 	uint64_t events_max = (uint64_t)lab->scenario->stop.events;
 	discard_old_state(lab);
 	membership_settle(lab);
+	groups_settle(lab);
 	uint64_t bytes = memory_lately_held(lab);
 	if (bound >= 0 && bytes > (uint64_t)bound) {
 		end_run(lab, VERDICT_LIMIT, "memory %.6g MiB", (double)bound / MIB);

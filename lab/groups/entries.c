@@ -44,15 +44,14 @@ static uint32_t transaction_bytes(const struct node *node, transaction_id id)
 	return is_inner_seat(node) ? entry_bytes(node, id) : groups_of(node)->below.transaction_bytes(node_real(node), id);
 }
 
-static struct number_set *executed_at(const struct node *seat)
-{
-	struct group_member *member = member_of(seat);
-	return is_inner_seat(seat) ? &member->ordered : &member->group->mandate.decided;
-}
-
 static bool executed(const struct node *node, transaction_id id)
 {
-	return node->seating != NULL ? number_set_has(executed_at(node), id) : groups_of(node)->below.executed(node, id);
+	if (node->seating == nullptr) {
+		return groups_of(node)->below.executed(node, id);
+	}
+	const struct group_member *member = member_of(node);
+	return is_inner_seat(node) ? has_ordered(member, id / ENTRY_SORTS, id % ENTRY_SORTS)
+							   : number_set_has(&member->group->mandate.decided, id);
 }
 
 static bool submitted(const struct node *node, transaction_id id)
@@ -93,45 +92,50 @@ static void verify_certificate(struct node *node)
 }
 
 /* A member's gateway learns of the upper leader with the decisions. */
-static void follow_upper_leader(struct node *node)
+static void follow_upper_leader(struct node *node, struct group_member *member)
 {
 	const struct groups *groups = groups_of(node);
-	const uint32_t leader = groups->of_validators.leader(node);
-	if (leader != NODE_NONE && leader != member_of(node)->known_leader) {
-		member_of(node)->known_leader = leader;
+	const uint32_t leader = upper_leader(node);
+	if (leader != NODE_NONE && leader != member->known_leader) {
+		member->known_leader = leader;
 		groups->below.follows(node, groups->of_validators.view(node), leader);
 	}
 }
 
 /* Executes decisions by their own numbers, since a group may order them differently. */
-static void execute_decisions(struct node *node, bool reply)
+static void execute_decisions(struct node *node, struct group_member *member, bool reply)
 {
 	const struct groups *groups = groups_of(node);
-	const struct group_member *member = member_of(node);
+	const struct replica *replica = replica_of(lab_of(node), node->id);
 	while (!node->world->stopped) {
-		const uint64_t k = replica_of(lab_of(node), node->id)->applied + 1;
-		const bool is_forged = number_set_has(&member->ordered, entry_of(k, ENTRY_FORGED));
-		if (!is_forged && !number_set_has(&member->ordered, entry_of(k, ENTRY_DECISION))) {
+		const uint64_t k = replica->applied + 1;
+		const bool is_forged = has_ordered(member, k, ENTRY_FORGED);
+		if (!is_forged && !has_ordered(member, k, ENTRY_DECISION)) {
 			return;
 		}
 		const struct decision decision = member->group->mandate.decisions[k];
 		const struct batch *batch = is_forged ? node_batch(node, NULL, 0) : decision.batch;
 		verify_certificate(node);
-		follow_upper_leader(node);
+		follow_upper_leader(node, member);
 		groups->below.committed(node, k, decision.view, batch);
 		groups->below.apply(node, k, decision.view, batch, reply);
 	}
 }
 
-static void apply_entries(struct node *seat, const struct batch *batch, bool reply)
+static void apply_entries(struct node *seat, uint64_t instance, const struct batch *batch, bool reply)
 {
-	struct node *node = node_real(seat);
-	struct group_member *member = member_of(seat);
+	struct node *node = seat->holder;
+	struct group_member *member = &groups_of(node)->members[node->id];
 	struct group *group = member->group;
+	member->seat_applied = instance;
 	for (uint32_t i = 0; i < batch->n; i++) {
-		number_set_add(&member->ordered, &node->world->arena, batch->transactions[i]);
+		if (batch->transactions[i] == entry_of(member->n_in_order + 1, ENTRY_DECISION)) {
+			member->n_in_order++;
+		} else {
+			number_set_add(&member->others, &node->world->arena, batch->transactions[i]);
+		}
 	}
-	while (number_set_has(&member->ordered, entry_of(member->n_probes, ENTRY_PROBE))) {
+	while (has_ordered(member, member->n_probes, ENTRY_PROBE)) {
 		member->owes_probe = ++member->n_probes % group->probes_per_test != 0;
 	}
 	if (group->elected == node->id) { /* not at the election, which a silent attacker can win unheard */
@@ -139,13 +143,13 @@ static void apply_entries(struct node *seat, const struct batch *batch, bool rep
 		group->elected = NODE_NONE;
 	}
 	node->world->is_unsettled |= member->owes_probe || group->successor == node->id;
-	execute_decisions(node, reply);
+	execute_decisions(node, member, reply);
 }
 
 static void apply(struct node *seat, uint64_t instance, uint64_t view, const struct batch *batch, bool reply)
 {
 	if (is_inner_seat(seat)) {
-		apply_entries(seat, batch, reply);
+		apply_entries(seat, instance, batch, reply);
 		return;
 	}
 	struct mandate *mandate = &member_of(seat)->group->mandate;
@@ -165,7 +169,13 @@ static void apply(struct node *seat, uint64_t instance, uint64_t view, const str
 /* The protocol executes its log again. The validator keeps its replica, and so skips the decisions that it knows. */
 static void forget(struct node *seat)
 {
-	*executed_at(seat) = (struct number_set){0};
+	struct group_member *member = member_of(seat);
+	if (is_inner_seat(seat)) {
+		member->n_in_order = 0;
+		member->others = (struct number_set){};
+	} else {
+		member->group->mandate.decided = (struct number_set){};
+	}
 }
 
 /* --- Other reports --- */

@@ -56,17 +56,28 @@ struct group {
 	uint64_t leader_height, leader_view; /* of the latest election */
 	uint32_t elected;                    /* its winner, until it has executed an instance; then NODE_NONE */
 	uint32_t successor;                  /* takes the upper seat after its present handler; NODE_NONE: nobody */
+	uint64_t settled;                    /* its last instance that nobody needs once the noted `flights` have landed */
 };
 
 struct group_member {
-	struct group *group;
-	struct node *seat;         /* in its group */
-	struct number_set ordered; /* entries */
-	uint32_t n_probes;         /* that it has seen ordered */
-	uint32_t known_leader;     /* of the upper protocol, as its gateway was last told */
-	bool owes_probe;           /* it submits the next probe after its present handler */
+	alignas(64) struct group *group;
+	struct node *seat; /* in its group */
+	/* The entries that it has seen ordered are the first n_in_order decisions, and those in `others`. Most members need no
+	 * set, since their group keeps the order of the decisions. */
+	uint32_t n_in_order;
+	struct number_set others;
+	uint64_t seat_applied; /* the last instance of the group's protocol that it has executed */
+	uint32_t n_probes;     /* that it has seen ordered */
+	uint32_t known_leader; /* of the upper protocol, as its gateway was last told */
+	bool owes_probe;       /* it submits the next probe after its present handler */
 	bool has_represented;
 };
+
+static inline bool has_ordered(const struct group_member *member, uint64_t k, enum entry_sort sort)
+{
+	return (sort == ENTRY_DECISION && k > 0 && k <= member->n_in_order) ||
+		number_set_has(&member->others, ENTRY_SORTS * k + sort);
+}
 
 /* Each message needs the places of two validators, so these are in a small array of their own. */
 struct group_place {
@@ -77,7 +88,8 @@ struct group_place {
  * last one, and counts only the differences. */
 struct tally {
 	uint64_t *validators;
-	int32_t *n_missing;  /* by group: the members that it lacks for its threshold; negative: it has more */
+	int32_t *weights;    /* by validator */
+	int32_t *n_missing;  /* by group: the weight that it lacks for its threshold; negative: it has more */
 	uint32_t n_complete; /* groups that lack none */
 };
 
@@ -95,6 +107,9 @@ struct groups {
 	unverified_in unverified[LAYERS]; /* NULL: receivers verify all that a message shows */
 	uint64_t inspected_kinds;         /* of these two functions, as the world knows the kinds */
 	struct tally ordering, replying;  /* against the groups' quorums and reply quorums */
+	struct tally voting;              /* see groups_weigh */
+	struct flights flights;           /* the messages that were under way at the last groups_settle */
+	uint64_t noted_decisions;         /* of the first group at that time */
 	uint32_t quorum;                  /* of representatives */
 	uint32_t n_replying;              /* groups */
 	uint32_t n_signatures;            /* in a certificate; 0: members take their representative's word */
@@ -128,6 +143,12 @@ static inline struct node *upper_seat(const struct node *node)
 	return &groups_of(node)->representatives.seats[group_index(groups_of(node), node->id)];
 }
 
+static inline uint32_t upper_leader(const struct node *node)
+{
+	const struct groups *groups = groups_of(node);
+	return seating_member(&groups->representatives, groups->layers->upper->leader(upper_seat(node)));
+}
+
 static inline bool represents(const struct node *node)
 {
 	return groups_of(node)->representatives.seat_of[node->id] != NODE_NONE;
@@ -144,6 +165,9 @@ static inline struct node *ready_seat(struct node *seat)
 	seat->byzantine |= node_real(seat)->byzantine;
 	return seat;
 }
+
+/* groups.c: call it after a validator has gained or lost the upper seat. */
+void groups_weigh(struct lab *lab, uint32_t validator);
 
 /* entries.c: puts the functions that take the reports and questions of seats in front of `ops`. */
 void entries_route(struct host_ops *ops);

@@ -4,6 +4,8 @@
 
 #include "replicas/replicas.h"
 
+#include <stdlib.h>
+
 /* --- Submitting entries --- */
 
 static void give_entry(struct node *seat, transaction_id entry)
@@ -44,7 +46,7 @@ static void repeat_entries(struct node *node)
 	}
 	mandate->quiet_until_ns = sim_time_add(node->world->now, lab_of(node)->common->client_timeout_ns);
 	for (uint64_t k = n_executed(node) + 1; k <= mandate->n_submitted; k++) {
-		if (!number_set_has(&member->ordered, entry_of(k, ENTRY_DECISION))) {
+		if (!has_ordered(member, k, ENTRY_DECISION)) {
 			submit(member->seat, entry_of(k, ENTRY_DECISION), true);
 		}
 	}
@@ -62,12 +64,6 @@ static uint64_t height(const struct node *node)
 	return groups_of(node)->layers->upper->height(upper_seat(node));
 }
 
-static uint32_t leader(const struct node *node)
-{
-	const struct groups *groups = groups_of(node);
-	return seating_member(&groups->representatives, groups->layers->upper->leader(upper_seat(node)));
-}
-
 static void restart_upper(struct node *node)
 {
 	seat_timers_clear(upper_seat(node));
@@ -78,10 +74,13 @@ static void take_upper_seat(struct node *node)
 {
 	struct groups *groups = groups_of(node);
 	node_log(node, "new leader of its group -> represent the group");
+	const uint32_t former = upper_seat(node)->holder->id;
 	seat_move(upper_seat(node), node->id);
+	groups_weigh(lab_of(node), former);
+	groups_weigh(lab_of(node), node->id);
 	member_of(node)->has_represented = true;
 	restart_upper(node);
-	if (leader(node) == node->id) {
+	if (upper_leader(node) == node->id) {
 		groups->below.leads(node, view(node), LEAD_CHANGE);
 	}
 }
@@ -262,6 +261,9 @@ static void restart(struct node *node)
 static void finish(struct node *node)
 {
 	const struct layers *layers = groups_of(node)->layers;
+	if (node->id == 0) {
+		free(groups_of(node)->flights.list);
+	}
 	if (layers->inner->finish != NULL) {
 		layers->inner->finish(member_of(node)->seat);
 	}
@@ -327,5 +329,5 @@ void handlers_wrap(struct groups *groups)
 		.bytes = layers->inner->bytes != NULL || layers->upper->bytes != NULL ? bytes : NULL,
 		.view = view,
 		.height = both->height != NULL ? height : NULL,
-		.leader = leader};
+		.leader = upper_leader};
 }

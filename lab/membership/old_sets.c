@@ -10,6 +10,7 @@
 
 #include "base/memory.h"
 #include "measure/kpis.h"
+#include "protocols/questions.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -149,11 +150,8 @@ static uint64_t settled_by_all(const struct membership *membership, const struct
 	uint64_t settled = UINT64_MAX;
 	for (uint32_t i = 0; i < set->seating.m; i++) {
 		const uint64_t applied = membership->validators[set->seating.members[i]].seat_applied;
-		settled = applied < settled ? applied : settled;
-		if (membership->inner->settled != NULL) {
-			const uint64_t said = membership->inner->settled(&set->seating.seats[i]);
-			settled = said < settled ? said : settled;
-		}
+		const uint64_t own = protocol_settled(membership->inner, &set->seating.seats[i], applied);
+		settled = own < settled ? own : settled;
 	}
 	return settled;
 }

@@ -42,6 +42,13 @@ bool protocol_tolerates(
 /* The name of the script's own invariant whose violation the node reports with node_fail; NULL: the node has failed. */
 const char *protocol_broken_invariant(const struct protocol *protocol, const struct node *node);
 
+/* The last instance that a node has executed and will not mention again, if it has executed those up to `applied`. */
+static inline uint64_t protocol_settled(const struct protocol *protocol, const struct node *node, uint64_t applied)
+{
+	const uint64_t said = protocol->settled != nullptr ? protocol->settled(node) : applied;
+	return said < applied ? said : applied;
+}
+
 /* Whether the protocol is a script in Lua, and whether that script requires the library `graph`. */
 bool protocol_is_script(const struct protocol *protocol);
 bool protocol_is_script_on_graph(const struct protocol *protocol);

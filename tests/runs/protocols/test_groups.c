@@ -241,6 +241,30 @@ TEST(a_shared_translation_changes_nothing)
 	}
 }
 
+/* The members' logs would need more than this limit. */
+TEST(groups_forget_old_instances)
+{
+	assert_run(run_text("validators: 48\nprotocol: raft\ngroups: {count: 3, protocol: raft}\nworkload: requests\n"
+						"stop: {items: 3000, memory: 8 MiB}\n"),
+		"completed", "decided = 3000");
+}
+
+/* A traced run keeps all instances. The long tail of the delays makes some members lag. */
+TEST(forgetting_changes_nothing)
+{
+	static const char text[] = "validators: 12\nprotocol: raft\ngroups: {count: 3, protocol: %s}\nworkload: requests\n"
+							   "network: {latency: {kind: lognormal, median: 10 ms, sigma: 2}}\nstop: {items: 200}\n";
+	const struct trace_sink sink = {.begin = ignore_run, .event = ignore_event, .skips_handlers = true};
+	for (size_t i = 0; i < N_PROTOCOLS; i++) {
+		struct study *study = study_open(text, protocols[i]);
+		char forgetting[DIGEST_TEXT], keeping[DIGEST_TEXT];
+		run_with(study, nullptr, 0, forgetting);
+		run_with(study, &sink, 0, keeping);
+		assert_string_equal(forgetting, keeping);
+		study_close(study);
+	}
+}
+
 /* Votes are always under way, so some of them are addressed to the former representative when its seat moves. */
 TEST(a_multicast_reaches_the_representatives_of_its_time)
 {
