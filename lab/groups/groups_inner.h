@@ -166,8 +166,8 @@ static inline struct node *ready_seat(struct node *seat)
 	return seat;
 }
 
-/* groups.c: call it after a validator has gained or lost the upper seat. */
-void groups_weigh(struct lab *lab, uint32_t validator);
+/* groups.c: call it whenever the group has a new representative. */
+void groups_weigh(struct lab *lab, const struct group *group);
 
 /* entries.c: puts the functions that take the reports and questions of seats in front of `ops`. */
 void entries_route(struct host_ops *ops);

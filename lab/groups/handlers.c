@@ -74,10 +74,8 @@ static void take_upper_seat(struct node *node)
 {
 	struct groups *groups = groups_of(node);
 	node_log(node, "new leader of its group -> represent the group");
-	const uint32_t former = upper_seat(node)->holder->id;
 	seat_move(upper_seat(node), node->id);
-	groups_weigh(lab_of(node), former);
-	groups_weigh(lab_of(node), node->id);
+	groups_weigh(lab_of(node), member_of(node)->group);
 	member_of(node)->has_represented = true;
 	restart_upper(node);
 	if (upper_leader(node) == node->id) {
@@ -293,6 +291,19 @@ static void set_short_way(struct seating *seating, const struct protocol *protoc
 	seating->short_way = protocol->receive;
 	seating->settle = settle;
 	seating->long_way = receive;
+}
+
+void groups_bypass(struct lab *lab, void (*below)(struct node *, const struct message *),
+	void (*layer)(struct node *, const struct message *))
+{
+	if (!has_groups(lab) || below != groups_in(lab)->representatives.long_way) {
+		return;
+	}
+	struct groups *groups = groups_in(lab);
+	groups->representatives.long_way = layer;
+	for (uint32_t g = 0; g < groups->layers->n_groups; g++) {
+		groups->list[g].seating.long_way = layer;
+	}
 }
 
 void handlers_wrap(struct groups *groups)

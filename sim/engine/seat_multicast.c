@@ -102,7 +102,8 @@ static inline uint64_t event_ahead(const struct world *world, size_t n, enum eve
 static inline bool is_undisturbed(const struct world *world, const struct node *holder)
 {
 	return __builtin_expect(world->disturbances == 0, 1) ||
-		(!world->stopped && !world->filtered && !world->is_unsettled && holder->alive && !holder->byzantine);
+		(!(world->stopped | world->filtered | world->is_unsettled | world->queued) && holder->alive &&
+			!holder->byzantine);
 }
 
 /* Delivers a multicast to the seats in order, as long as they can take the short way. Returns the first seat that it has not

@@ -107,6 +107,21 @@ TEST(all_representatives_crash)
 	}
 }
 
+/* One group suffices for the replies, and the first one has only its representative. The commit then waits for two further
+ * representatives, who execute after PBFT's three delays and Raft's two. Their followers learn of it later. */
+TEST(a_representative_stands_for_its_group_in_a_commit)
+{
+	static const char text[] =
+		"validators: 10\nprotocol: pbft\nnetwork: {latency: 10 ms}\nworkload: requests\nstop: {items: 41}\n"
+		"groups: {members: [[0], [1, 2, 3], [4, 5, 6], [7, 8, 9]], protocol: raft, replies: 1}\nfaults: [%s]\n";
+	static const char *const faults[] = {"", "{kind: crash, nodes: [1, 4, 7], from: 300 ms}"};
+	for (size_t i = 0; i < sizeof(faults) / sizeof(faults[0]); i++) {
+		struct outcome *outcome = run_text(text, faults[i]);
+		assert_near(kpi(outcome, "commit_p50_s"), 5 * DELAY_S, .1 * DELAY_S);
+		outcome_close(outcome);
+	}
+}
+
 /* A gateway waits for its own validator, so each group must replace its representative. */
 TEST(one_representative_crashes)
 {
@@ -223,21 +238,27 @@ static void ignore_event(void *, const struct trace_event *)
 {
 }
 
-/* In a traced run, each receiver translates its own copy of a multicast. Otherwise they share one translation. */
-TEST(a_shared_translation_changes_nothing)
+/* In a traced run, each copy of a multicast passes all checks and layers, and is translated by itself. Each fault here begins
+ * while multicasts are under way. */
+TEST(the_short_way_changes_nothing)
 {
 	static const char *const delays[] = {"10 ms", "{kind: lognormal, median: 10 ms, sigma: 1}"};
+	static const char *const faults[] = {"", "{kind: crash, nodes: [1, 12], from: 135 ms, until: 3 s}",
+		"{kind: slow-node, nodes: [7], delay: 2 ms, from: 135 ms, lasts: 200 ms}",
+		"{kind: pause, nodes: [0, 8], from: 135 ms, lasts: 200 ms}"};
 	const struct trace_sink sink = {.begin = ignore_run, .event = ignore_event, .skips_handlers = true};
-	for (size_t i = 0; i < 2 * N_PROTOCOLS; i++) {
-		struct study *study = study_open(
-			"validators: 27\nprotocol: %s\ngroups: {count: 5, protocol: %s}\n"
-			"network: {latency: %s}\nworkload: {kind: requests, clients: 3}\nstop: {items: 30}\n",
-			protocols[(i / 2 + 1) % N_PROTOCOLS], protocols[i / 2], delays[i % 2]);
-		char plain[DIGEST_TEXT], traced[DIGEST_TEXT];
-		run_with(study, nullptr, 0, plain);
-		run_with(study, &sink, 0, traced);
-		assert_string_equal(plain, traced);
-		study_close(study);
+	for (size_t f = 0; f < sizeof(faults) / sizeof(faults[0]); f++) {
+		for (size_t i = 0; i < 2 * N_PROTOCOLS; i++) {
+			struct study *study = study_open(
+				"validators: 27\nprotocol: %s\ngroups: {count: 5, protocol: %s}\nnetwork: {latency: %s}\n"
+				"workload: {kind: requests, clients: 3}\nstop: {items: 20}\nfaults: [%s]\n",
+				protocols[(i / 2 + 1) % N_PROTOCOLS], protocols[i / 2], delays[i % 2], faults[f]);
+			char plain[DIGEST_TEXT], traced[DIGEST_TEXT];
+			run_with(study, nullptr, 0, plain);
+			run_with(study, &sink, 0, traced);
+			assert_string_equal(plain, traced);
+			study_close(study);
+		}
 	}
 }
 
