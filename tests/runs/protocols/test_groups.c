@@ -274,7 +274,7 @@ TEST(groups_forget_old_instances)
 TEST(forgetting_changes_nothing)
 {
 	static const char text[] = "validators: 12\nprotocol: raft\ngroups: {count: 3, protocol: %s}\nworkload: requests\n"
-							   "network: {latency: {kind: lognormal, median: 10 ms, sigma: 2}}\nstop: {items: 200}\n";
+							   "network: {latency: {kind: lognormal, median: 10 ms, sigma: 2}}\nstop: {items: 800}\n";
 	const struct trace_sink sink = {.begin = ignore_run, .event = ignore_event, .skips_handlers = true};
 	for (size_t i = 0; i < N_PROTOCOLS; i++) {
 		struct study *study = study_open(text, protocols[i]);
