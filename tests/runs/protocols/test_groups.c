@@ -251,7 +251,7 @@ TEST(the_short_way_changes_nothing)
 		for (size_t i = 0; i < 2 * N_PROTOCOLS; i++) {
 			struct study *study = study_open(
 				"validators: 27\nprotocol: %s\ngroups: {count: 5, protocol: %s}\nnetwork: {latency: %s}\n"
-				"workload: {kind: requests, clients: 3}\nstop: {items: 20}\nfaults: [%s]\n",
+				"workload: {kind: requests, clients: 3}\nstop: {items: 30}\nfaults: [%s]\n",
 				protocols[(i / 2 + 1) % N_PROTOCOLS], protocols[i / 2], delays[i % 2], faults[f]);
 			char plain[DIGEST_TEXT], traced[DIGEST_TEXT];
 			run_with(study, nullptr, 0, plain);
